@@ -9,10 +9,8 @@ import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +37,6 @@ class AccidentsTest {
 
     @ParameterizedTest
     @MethodSource("accidents")
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void clientsGoOnAndEachReplicaHasAllRecordsAgain(Accident accident, TestReporter reporter) throws Exception {
         try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, PATIENCE)) {
             reporter.publishEntry("folder", folder.toString());

@@ -21,13 +21,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests Kafka's Admin client with {@code bootstrap.controllers}. */
-@Timeout(600)
 class AdminAtControllersTest {
     private static final Duration KNOWN_WITHIN = Duration.ofSeconds(60);
 

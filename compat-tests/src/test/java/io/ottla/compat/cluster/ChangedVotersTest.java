@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +22,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -33,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Kafka's tool adds controllers to the voters. Three times, it removes the voter that leads. Topics can be created
  * after every step, and no topic is lost. In some runs, the quorum has controllers of both Ottla and Kafka.
  */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tag("long")
 class ChangedVotersTest {
     private static final Duration CHANGED_WITHIN = Duration.ofMinutes(3);

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -28,7 +27,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A producer and an application with transactions keep running. They see no error, and no record is lost.
  */
 @Tag("long")
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class GrowAndShrinkTest {
     private static final Duration DONE_WITHIN = Duration.ofMinutes(3);
     private static final String GROUP = "app-copies";

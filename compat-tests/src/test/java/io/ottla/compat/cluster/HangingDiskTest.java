@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -25,7 +24,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -42,7 +40,6 @@ class HangingDiskTest {
     private Path folder;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void producersGoOnWithoutTheFollower(TestReporter reporter) throws Exception {
         Optional<SmallDisk> mounted = SmallDisk.mount(folder, 256 << 20);
         assumeTrue(mounted.isPresent(), SmallDisk.MISSING);

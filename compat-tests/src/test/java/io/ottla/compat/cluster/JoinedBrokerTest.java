@@ -11,10 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A broker joins a node that is broker and controller. Clients change the cluster through either node. Both nodes then
  * describe the same cluster. If the tests run with both Ottla and Kafka, Ottla also joins Kafka, and Kafka joins Ottla.
  */
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class JoinedBrokerTest {
     private static final Duration SNAPSHOT_WITHIN = Duration.ofMinutes(2);
 

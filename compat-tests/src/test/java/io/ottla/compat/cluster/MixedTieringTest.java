@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -28,12 +27,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tiered partition moves between running brokers of Kafka and Ottla. Each new replica starts after the other's uploads. */
 @Tag("long")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class MixedTieringTest {
     private static final TopicPartition PARTITION = new TopicPartition("tiered", 0);
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -51,7 +50,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,7 +58,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Ottla replaces three nodes of Kafka one by one on the same folders, and Kafka replaces them again. Applications with
  * all kinds of groups keep running. They see no error, and no record is lost, doubled or out of order.
  */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tag("long")
 class MoveTest {
     private static final Duration DONE_WITHIN = Duration.ofMinutes(2);

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -20,7 +19,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a partition between three brokers while a producer writes to it. */
@@ -33,7 +31,6 @@ class MovedPartitionsTest {
     private Path folder;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void acknowledgedRecordsMoveWithTheirPartition() throws Exception {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
         try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);

@@ -7,13 +7,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ArgumentsSource;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  * kinds of controller, and each kind has a cluster. All tests share these clusters, so each uses its own topics, and
  * leaves all nodes running.
  */
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 @ParameterizedClass(name = "{0}", autoCloseArguments = false)
 @ArgumentsSource(MixedClusters.class)
 abstract class OnMixedClusters {

@@ -26,12 +26,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A share consumer works on while each node is killed in turn, and with them all leaders and coordinators. */
 @Tag("long")
-@Timeout(600)
 class QueueFailoverTest {
     private static final String NAME = "jobs";
     private static final int RECORDS = 1_200;

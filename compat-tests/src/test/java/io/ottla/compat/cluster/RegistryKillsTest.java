@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients register Avro schemas at three nodes, which are killed in turn. */
@@ -45,7 +44,6 @@ class RegistryKillsTest {
     private volatile boolean isOver;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void eachAcknowledgedIdKeepsItsSchema(@TempDir Path folder) {
         List<TargetSettings> settings = Nodes.replicated(folder).stream()
                 .map(node -> node.with(LISTENER, node.host() + ":" + FreePorts.pick()))

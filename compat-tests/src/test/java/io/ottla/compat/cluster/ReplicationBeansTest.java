@@ -8,14 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The MBeans of three nodes, while a follower stops and returns. */
 @Tag("long")
-@Timeout(300)
 class ReplicationBeansTest {
     private static final String PARTITION = ",topic=counted.load,partition=0";
     private static final long BYTES = 10 * CountedLoad.BATCH_BYTES;

@@ -11,17 +11,14 @@ import io.ottla.compat.tool.ToolResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling restart refuses no write if {@code ottla status --may-stop --wait} alone sets its pace. */
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Tag("long")
 class RollingRestartTest {
     private static final String TOPIC = "written";

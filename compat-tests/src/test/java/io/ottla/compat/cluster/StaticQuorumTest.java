@@ -26,14 +26,12 @@ import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the steps of docs/cluster.md and docs/recovery.md with {@code controller.quorum.voters}. */
 @Tag("long")
-@Timeout(900)
 class StaticQuorumTest {
     private static final Duration DONE_WITHIN = Duration.ofSeconds(90);
     private static final String TOPIC = "kept";

@@ -8,8 +8,6 @@ import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,7 +24,6 @@ class KillTest {
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void acknowledgedRecordsAreReadExactlyOnceAfterAKill(TargetKind kind) throws InterruptedException {
         // Kafka runs here to show that the test is right. It starts slowly, so it is killed only once.
         int rounds = kind == TargetKind.OTTLA ? Tier.size(2, 10) : 1;

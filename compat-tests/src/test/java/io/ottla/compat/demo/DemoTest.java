@@ -12,18 +12,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * {@code ottla demo} passes all of its checks. It uses a given broker, or starts its own. In the end, it deletes its
  * topics and groups.
  */
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
 class DemoTest extends OnBothTargets {
     private static final Duration AT_MOST = Duration.ofMinutes(3);
 

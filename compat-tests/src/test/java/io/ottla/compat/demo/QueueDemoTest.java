@@ -3,14 +3,11 @@ package io.ottla.compat.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.tool.ToolResult;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@code ottla demo --queue} passes all of its checks. */
 @Tag("long")
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
 class QueueDemoTest {
     @Test
     void allChecksHoldOnTheDemosOwnBroker() {

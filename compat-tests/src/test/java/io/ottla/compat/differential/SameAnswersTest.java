@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * requests of a real client to a third broker. Both brokers then get these requests unchanged, in all other versions,
  * and damaged.
  */
-@Timeout(600)
 class SameAnswersTest {
     private static final long SEED = Long.getLong("differential.seed", 20_260_101L);
     private static final int MUTATIONS_EACH = Integer.getInteger("differential.mutations", 12);

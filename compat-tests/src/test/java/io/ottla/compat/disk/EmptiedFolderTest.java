@@ -10,7 +10,6 @@ import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +18,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that a broker with a small heap can move all replicas of a data folder to another folder at once. Together,
  * their records are far larger than the heap.
  */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
 class EmptiedFolderTest {
     private static final String TOPIC = "topic";

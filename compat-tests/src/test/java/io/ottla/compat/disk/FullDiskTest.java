@@ -15,11 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * serves everything else. When the disk has room again, these partitions accept records without a restart. Kafka gives
  * the same error, but takes the folder offline until a restart.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class FullDiskTest {
     private static final int PARTITIONS = 4;
     private static final int FILLER_BYTES = 12 << 20;

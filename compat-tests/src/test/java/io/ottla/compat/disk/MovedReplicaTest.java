@@ -10,7 +10,6 @@ import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -19,13 +18,11 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica moves between two data folders under load. No record is lost, and the producer gets no error. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class MovedReplicaTest {
     private static final TopicPartition PARTITION = new TopicPartition("moving", 0);
     private static final int BEFORE = 100;

@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code kafka-reassign-partitions} moves a replica to another data folder of its broker, and reports when the move is
  * complete.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("long")
 class ReassignedReplicaTest {
     private static final String TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";

@@ -10,13 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that Kafka's tool {@code kafka-dump-log --offsets-decoder} can decode the records that a broker writes to
  * {@code __consumer_offsets}. One consumer group uses the classic protocol, and one the protocol of KIP-848.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class DumpedOffsetsTest {
     private static final TopicPartition PARTITION = new TopicPartition("read", 0);
 

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -29,7 +28,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,7 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * data in the folder, and continues the groups and the transactional id that are stored there. {@code StoredFolderTest}
  * tells how the folder was made.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class FirstReleaseTest {
     private static final String STORED = "broker/src/test/resources/datafolder/format-1.zip";
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);

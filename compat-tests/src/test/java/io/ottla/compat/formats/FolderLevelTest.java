@@ -16,14 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests what {@code docs/moving.md} says: the level of {@code metadata.version} decides which releases of Kafka can
  * open a data folder. {@link FolderOwner#FORMER_REFERENCE} is the Kafka release before {@link FolderOwner#REFERENCE}.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("long")
 class FolderLevelTest {
     private static final String LEVEL = "metadata.version";

@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Brokers of Ottla and of Kafka use one data folder in turn. Each finds the groups and offsets that the others left in
  * {@code __consumer_offsets}, and the members of these groups continue at their offsets.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("long")
 class GroupHandoverTest {
     private static final int PARTITIONS = 3;

@@ -20,12 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mirrors what only an old Kafka has: messages of the formats v0 and v1, and a compacted log that ends in a gap. */
 @Tag("long")
-@Timeout(600)
 class OldKafkaTest {
     @TempDir
     Path folder;

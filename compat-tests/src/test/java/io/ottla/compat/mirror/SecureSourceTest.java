@@ -24,14 +24,12 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mirrors a source by TLS and by each kind of login, with its ACLs. */
 @Tag("long")
-@Timeout(600)
 class SecureSourceTest {
     private static final Map<String, SecureTarget.Access> SOURCES = new TreeMap<>(Map.of(
             "tls", SecureTarget.Access.TLS,

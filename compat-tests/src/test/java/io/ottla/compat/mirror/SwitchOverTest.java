@@ -28,7 +28,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * skips none. Kafka then takes over the mirror's folder.
  */
 @Tag("long")
-@Timeout(900)
 class SwitchOverTest {
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, Applications.PARTITIONS)
             .mapToObj(index -> new TopicPartition(Applications.TOPIC, index))

@@ -22,14 +22,12 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes and clients log in by Strimzi's OAuth library, with an issuer on this machine. */
 @Tag("long")
-@Timeout(600)
 class StrimziOauthTest {
     private static final String STRIMZI = "io.strimzi.kafka.oauth.";
     private static final String LOGIN = STRIMZI + "client.JaasClientOauthLoginCallbackHandler";

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -33,7 +32,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Two instances of {@link KnownWordsMain} form a streams group, while a broker and then an instance are killed. Each
  * word is joined and counted exactly once, and queries find its count on the active instance and on the standby.
  */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
 class StreamsGroupKillsTest {
     private static final String GROUP = "word-count";

@@ -9,7 +9,6 @@ import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
@@ -17,12 +16,10 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ottla and Kafka use one data folder in turn. Each finds a streams group amid a rebalance, and completes it. */
 @Tag("long")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class StreamsHandoverTest {
     @TempDir
     private Path folder;

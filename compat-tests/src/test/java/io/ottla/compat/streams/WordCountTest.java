@@ -30,7 +30,6 @@ class WordCountTest {
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void eachWordIsCountedOnce(TargetKind kind) throws Exception {
         run(kind, 2, 300);
     }

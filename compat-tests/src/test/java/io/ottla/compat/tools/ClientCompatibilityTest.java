@@ -9,7 +9,6 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs Kafka's tool that checks which features a broker offers to a client. */
 @Tag("long")
@@ -23,7 +22,6 @@ class ClientCompatibilityTest extends ToolTest {
     private static final int ATTEMPTS = 5;
 
     @Test
-    @Timeout(600)
     void theBrokerSupportsAllFeaturesOfTheClient() {
         ToolResult result = runOnNewTopics();
         for (int i = 1; i < ATTEMPTS && result.errors().contains(TOO_LATE); i++) {

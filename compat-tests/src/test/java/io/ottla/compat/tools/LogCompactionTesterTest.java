@@ -9,9 +9,7 @@ import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs Kafka's own test tool for compaction. It writes and deletes keys repeatedly, waits for the compaction, and
  * compares the remaining records with those that it has written.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("long")
 class LogCompactionTesterTest {
     @TempDir

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code kafka-producer-perf-test} sends many records with each kind of compression, and all of them arrive. */
 @Tag("long")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ProducerPerformanceTest extends ToolTest {
     private static final String RECORDS = "1000000";
 

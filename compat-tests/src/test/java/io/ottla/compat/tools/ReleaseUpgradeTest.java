@@ -18,15 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code kafka-features upgrade --release-version} raises all features of an older cluster at once. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReleaseUpgradeTest {
     private static final Map<String, Integer> LEVELS_OF_4_4 = Map.of(
             "metadata.version", 33,

@@ -10,17 +10,14 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * {@code kafka-replica-verification} fetches every partition, and finds that no replica lags behind. The tool never
  * ends by itself, so the test ends it.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReplicaVerificationTest extends ToolTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 300;

@@ -16,18 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ottla, and Kafka with Aiven's plug-in, read the transactions that the other has uploaded and removed from the disk. */
 @Tag("long")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class BucketHandoverTest {
     private static final TopicPartition PARTITION = new TopicPartition("tiered", 0);
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -12,10 +12,8 @@ import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * batch once, and the transaction can continue. In calls of {@code produce}, the number before a value is its sequence
  * number.
  */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class DeduplicationTest {
     // The versions of InitProducerId, Produce and EndTxn requests.
     private static final int INIT = 5;

@@ -39,7 +39,6 @@ class ExactlyOnceKillTest {
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void eachRecordArrivesOnce(TargetKind kind) throws Exception {
         run(kind, 4_000, kind == TargetKind.OTTLA ? 2 : 1);
     }

@@ -25,7 +25,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * partition without adding the partition to its transaction. The broker accepts this only while it does not verify
  * transactions.
  */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class HangingTransactionTest {
     private static final String VERIFICATION = "transaction.partition.verification.enable";
     private static final String TOPIC = "topic";

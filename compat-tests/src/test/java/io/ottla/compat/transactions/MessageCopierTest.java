@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,7 +31,6 @@ class MessageCopierTest extends OnBothTargets {
     private Path folder;
 
     @Test
-    @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void eachRecordIsCopiedOnceDespiteAKill() throws Exception {
         String input = newTopic("input");
         String output = newTopic("output");

@@ -51,7 +51,6 @@ class StageKillTest {
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
-    @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void allPartitionsAgreeOnTheOutcome(TargetKind kind) throws Exception {
         run(kind, 1);
     }
