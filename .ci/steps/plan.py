@@ -70,6 +70,7 @@ def portions(count: int) -> dict[str, str]:
 # These classes take too long for one step. Each option selects a part of their cases.
 PARTS = {
     "move": portions(3),
+    "cluster-kills": portions(3),
     "accidents": portions(4),
     "mix": {broker: f"-Dcompat.targets={broker}" for broker in ("ottla", "reference")},
 }

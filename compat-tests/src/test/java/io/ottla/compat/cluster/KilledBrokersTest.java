@@ -7,6 +7,7 @@ import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Portion;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,8 +48,12 @@ class KilledBrokersTest {
         COORDINATOR
     }
 
-    /** The kinds of the nodes, and whether they are secured. Only the long tier has secured ones. */
     static Stream<Arguments> clusters() {
+        return Portion.of(allClusters());
+    }
+
+    /** The kinds of the nodes, and whether they are secured. Only the long tier has secured ones. */
+    private static Stream<Arguments> allClusters() {
         List<TargetKind> selected = OwnTarget.kinds().toList();
         List<TargetKind> alike = Collections.nCopies(3, selected.getFirst());
         if (Tier.current() != Tier.LONG) {
