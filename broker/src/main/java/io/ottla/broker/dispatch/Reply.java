@@ -73,6 +73,12 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
     }
 
     @Override
+    public void sendLast(R response) {
+        exchange.answerLast(counted(response, 0), 0);
+        noteAnswer();
+    }
+
+    @Override
     public void sendThrottled(R response, int throttleTimeMs) {
         if (quota.isSet() && handler.isThrottled(context, request)) {
             quota.throttled(context, forTimeMs -> send(response, Math.max(throttleTimeMs, forTimeMs), forTimeMs));
@@ -90,10 +96,15 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
         if (forTimeMs > 0 && response instanceof ThrottledResponse throttled) {
             ThrottledResponse unused = throttled.throttleTimeMs(throttleTimeMs);
         }
+        answer(counted(response, throttleTimeMs));
+    }
+
+    /** Counts the errors of a response, and returns the answer that sends it. */
+    private Answer counted(R response, int throttleTimeMs) {
         handler.countErrors(response, code -> metrics.error(code, context.clientId()));
         MessageResponse body =
                 new MessageResponse(handler.key(), context.apiVersion(), context.correlationId(), response);
-        answer(new Answer.Send(body, throttleTimeMs));
+        return new Answer.Send(body, throttleTimeMs);
     }
 
     @Override
@@ -130,7 +141,11 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
 
     private void answer(Answer answer) {
         if (exchange.answer(answer)) {
-            metrics.answered(context.apiVersion(), request, System.nanoTime() - exchange.receivedAtNs());
+            noteAnswer();
         }
+    }
+
+    private void noteAnswer() {
+        metrics.answered(context.apiVersion(), request, System.nanoTime() - exchange.receivedAtNs());
     }
 }

@@ -45,6 +45,11 @@ public interface Responder<R> {
     /** Sends a response. If the request was refused, the response has an error code. */
     void send(R response);
 
+    /** Sends a response, and then closes the client's connection. Only {@link ApiHandler#handle} may call this method. */
+    default void sendLast(R response) {
+        send(response);
+    }
+
     /**
      * Sends a response, and then reads nothing from the connection for {@code throttleTimeMs} (KIP-219). The response
      * must contain the same time.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,6 +46,12 @@ class ExpectedBrokerTest extends OnBothTargets {
                     Requests.body(response, ApiKeys.API_VERSIONS, VERSION), (short) VERSION);
             assertThat(Errors.forCode(answer.errorCode())).isEqualTo(expected);
             assertThat(answer.apiKeys().isEmpty()).isEqualTo(expected != Errors.NONE);
+
+            boolean isClosed = expected == Errors.REBOOTSTRAP_REQUIRED && target.kind() == TargetKind.OTTLA;
+            if (!isClosed) {
+                connection.sendFrame(Requests.frame(ApiKeys.API_VERSIONS, VERSION, request));
+            }
+            assertThat(connection.receiveFrame().isEmpty()).isEqualTo(isClosed);
         }
     }
 

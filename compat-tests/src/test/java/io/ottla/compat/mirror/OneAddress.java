@@ -4,11 +4,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** A port on the loopback address that leads to one broker, and later to another, like a load balancer. */
 final class OneAddress implements AutoCloseable {
+    /** Lets a client ask the old broker for its coordinator, after it has lost only the connection to that. */
+    private static final Duration BREAK_PACE = Duration.ofMillis(150);
+
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> open = new ArrayList<>();
     private int brokerPort;
@@ -21,10 +26,13 @@ final class OneAddress implements AutoCloseable {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
-    /** Breaks all connections, also in the middle of a request. New ones go to this port. */
+    /** Breaks the connections one after another, also in the middle of a request. New ones go to this port. */
     synchronized void leadTo(int port) {
         brokerPort = port;
-        open.forEach(OneAddress::end);
+        for (Socket socket : open) {
+            end(socket);
+            LockSupport.parkNanos(BREAK_PACE.toNanos());
+        }
         open.clear();
     }
 
@@ -68,8 +76,8 @@ final class OneAddress implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         server.close();
-        leadTo(0);
+        open.forEach(OneAddress::end);
     }
 }

@@ -109,6 +109,12 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     @Override
     public void handle(RequestContext context, ApiVersionsRequest request, Responder<ApiVersionsResponse> responder) {
         ErrorCode error = error(context.apiVersion(), request);
+        if (error == ErrorCode.REBOOTSTRAP_REQUIRED) {
+            // Kafka's Java client 4.4 then closes its connections, but forgets the one to its group's coordinator.
+            // That one would stay open and unusable, and the group would stand still for minutes.
+            responder.sendLast(new ApiVersionsResponse().errorCode(error.code()));
+            return;
+        }
         if (error == ErrorCode.NONE && context.apiVersion() >= FIRST_VERSION_WITH_CLIENT_SOFTWARE) {
             context.connection()
                     .attachments()
