@@ -68,14 +68,13 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
     }
 
     @Override
-    public void send(R response) {
-        sendThrottled(response, 0);
+    public void dismissClient() {
+        exchange.dismissClient();
     }
 
     @Override
-    public void sendLast(R response) {
-        exchange.answerLast(counted(response, 0), 0);
-        noteAnswer();
+    public void send(R response) {
+        sendThrottled(response, 0);
     }
 
     @Override
@@ -96,15 +95,10 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
         if (forTimeMs > 0 && response instanceof ThrottledResponse throttled) {
             ThrottledResponse unused = throttled.throttleTimeMs(throttleTimeMs);
         }
-        answer(counted(response, throttleTimeMs));
-    }
-
-    /** Counts the errors of a response, and returns the answer that sends it. */
-    private Answer counted(R response, int throttleTimeMs) {
         handler.countErrors(response, code -> metrics.error(code, context.clientId()));
         MessageResponse body =
                 new MessageResponse(handler.key(), context.apiVersion(), context.correlationId(), response);
-        return new Answer.Send(body, throttleTimeMs);
+        answer(new Answer.Send(body, throttleTimeMs));
     }
 
     @Override
@@ -141,11 +135,7 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
 
     private void answer(Answer answer) {
         if (exchange.answer(answer)) {
-            noteAnswer();
+            metrics.answered(context.apiVersion(), request, System.nanoTime() - exchange.receivedAtNs());
         }
-    }
-
-    private void noteAnswer() {
-        metrics.answered(context.apiVersion(), request, System.nanoTime() - exchange.receivedAtNs());
     }
 }

@@ -42,13 +42,14 @@ public interface Responder<R> {
      */
     default void whenNextArrives(Runnable action) {}
 
+    /**
+     * Tells that the response asks the client to leave. The connection is closed soon, unless the client goes on using
+     * it. Only {@link ApiHandler#handle} may call this method.
+     */
+    default void dismissClient() {}
+
     /** Sends a response. If the request was refused, the response has an error code. */
     void send(R response);
-
-    /** Sends a response, and then closes the client's connection. Only {@link ApiHandler#handle} may call this method. */
-    default void sendLast(R response) {
-        send(response);
-    }
 
     /**
      * Sends a response, and then reads nothing from the connection for {@code throttleTimeMs} (KIP-219). The response

@@ -154,6 +154,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     @Override
     public void frame(ByteBuf frame) {
         beginBurst();
+        watchdog.noteRequest();
         inFlight.announceNext();
         Pipeline pipeline = network.handler().pipelineOf(frame.readableBytes() < Integer.BYTES ? -1 : frame.getInt(0));
         if (!inFlight.admits(pipeline)) {

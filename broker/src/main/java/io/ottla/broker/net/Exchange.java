@@ -261,6 +261,19 @@ public final class Exchange {
         }
     }
 
+    /**
+     * Tells that the answer asks the client to leave. The connection is closed after about ten seconds, unless the
+     * client sends another request. Called while the request is handled.
+     */
+    public void dismissClient() {
+        if (connection.eventLoop().inEventLoop()) {
+            connection.watchdog().dismiss();
+        } else {
+            // The loop runs this task before it reads the next request.
+            LateTasks.offer(connection.eventLoop(), this::dismissClient);
+        }
+    }
+
     /** The I/O loop of the connection. Tests answer on it. */
     EventLoop connectionLoop() {
         return connection.eventLoop();

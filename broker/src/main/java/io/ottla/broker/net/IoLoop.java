@@ -28,6 +28,9 @@ final class IoLoop {
     /** The number of checks during the time that a client has for its login. */
     private static final int LOGIN_CHECKS = 4;
 
+    /** The number of checks during the time that a dismissed client has to leave: twice that of a stalled one. */
+    private static final int DISMISSED_CHECKS = 2 * FrameAssembler.STALLED_CHECKS;
+
     /**
      * The number of responses that other threads may send while the loop sleeps. For more of them, waking the loop pays
      * off: it sends them while the other threads go on with their work.
@@ -153,13 +156,19 @@ final class IoLoop {
                                 connection -> connection.watchdog().closeIfIdleFor(Math.ceilDiv(maxIdleMs, periodMs))));
     }
 
-    /** From now on, closes connections that make no progress for {@code patienceMs} while memory is short. */
+    /**
+     * From now on, closes connections that make no progress for {@code patienceMs} while memory is short. The same timer
+     * closes those of {@linkplain Exchange#dismissClient dismissed} clients.
+     */
     void closeStalled(long patienceMs) {
         LoopTimers.every(
                 eventLoop,
                 patienceMs / FrameAssembler.STALLED_CHECKS,
                 TimeUnit.MILLISECONDS,
-                () -> connections().forEach(connection -> connection.watchdog().closeIfStalled()));
+                () -> connections().forEach(connection -> {
+                    connection.watchdog().closeIfStalled();
+                    connection.watchdog().closeIfDismissedFor(DISMISSED_CHECKS);
+                }));
     }
 
     /** From now on, closes each connection whose client has not logged in within {@code patienceMs}. */

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a connection whose client is idle, does not log in, or makes no progress. The connection's I/O loop owns it,
- * and calls each check at regular intervals.
+ * Closes a connection whose client is idle, does not log in, makes no progress, or stays after it was dismissed. The
+ * connection's I/O loop owns it, and calls each check at regular intervals.
  */
 final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
@@ -16,6 +16,8 @@ final class Watchdog {
     private final Backpressure backpressure;
     private long idleChecks;
     private long loginChecks;
+    private long dismissedChecks;
+    private boolean isDismissed;
 
     Watchdog(Connection connection, RequestsInFlight inFlight, ResponseWriter writer, Backpressure backpressure) {
         this.connection = connection;
@@ -27,6 +29,26 @@ final class Watchdog {
     /** Notes that bytes were read or sent. */
     void noteTraffic() {
         idleChecks = 0;
+    }
+
+    /** Notes that a request was read. The client still uses the connection, so a dismissal ends. */
+    void noteRequest() {
+        isDismissed = false;
+    }
+
+    /** Notes that the client was told to leave. */
+    void dismiss() {
+        isDismissed = true;
+        dismissedChecks = 0;
+    }
+
+    /** Closes the connection if its client has sent no request within {@code checksMax} calls after a dismissal. */
+    void closeIfDismissedFor(long checksMax) {
+        if (isDismissed && ++dismissedChecks > checksMax) {
+            LOG.debug("Closed the connection of {}: its client was told to leave, and is silent", connection.info());
+            isDismissed = false;
+            connection.endWhenAnswered();
+        }
     }
 
     /** A request may wait for longer, unless the connection is paused: the client's end would then go unnoticed. */

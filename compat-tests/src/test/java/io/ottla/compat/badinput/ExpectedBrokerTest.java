@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,25 +35,35 @@ class ExpectedBrokerTest extends OnBothTargets {
                 "null, 1, INVALID_REQUEST"
             })
     void onlyAClientThatExpectsThisBrokerOrNoneIsServed(String cluster, int node, Errors expected) throws IOException {
+        try (RawConnection connection = new RawConnection(target)) {
+            ApiVersionsResponseData answer = ask(connection, "own".equals(cluster) ? clusterId() : cluster, node);
+
+            assertThat(Errors.forCode(answer.errorCode())).isEqualTo(expected);
+            assertThat(answer.apiKeys().isEmpty()).isEqualTo(expected != Errors.NONE);
+            assertThat(ask(connection, null, -1).errorCode()).isZero();
+        }
+    }
+
+    /** The Java client may forget such a connection. Kafka leaves it open until {@code connections.max.idle.ms}. */
+    @Test
+    void onlyOttlaClosesAConnectionThatIsSilentAfterRebootstrapRequired() throws IOException {
+        boolean isOttla = target.kind() == TargetKind.OTTLA;
+        try (RawConnection connection = new RawConnection(target)) {
+            ask(connection, "other", 1);
+
+            assertThat(connection.answersWithin(isOttla ? 120_000 : 15_000)).isEqualTo(isOttla);
+        }
+    }
+
+    private static ApiVersionsResponseData ask(RawConnection connection, String cluster, int node) throws IOException {
         var request = new ApiVersionsRequestData()
                 .setClientSoftwareName("client")
                 .setClientSoftwareVersion("1.0")
-                .setClusterId("own".equals(cluster) ? clusterId() : cluster)
+                .setClusterId(cluster)
                 .setNodeId(node);
-        try (RawConnection connection = new RawConnection(target)) {
-            connection.sendFrame(Requests.frame(ApiKeys.API_VERSIONS, VERSION, request));
-            ByteBuffer response = connection.receiveFrame().orElseThrow();
-            var answer = new ApiVersionsResponseData(
-                    Requests.body(response, ApiKeys.API_VERSIONS, VERSION), (short) VERSION);
-            assertThat(Errors.forCode(answer.errorCode())).isEqualTo(expected);
-            assertThat(answer.apiKeys().isEmpty()).isEqualTo(expected != Errors.NONE);
-
-            boolean isClosed = expected == Errors.REBOOTSTRAP_REQUIRED && target.kind() == TargetKind.OTTLA;
-            if (!isClosed) {
-                connection.sendFrame(Requests.frame(ApiKeys.API_VERSIONS, VERSION, request));
-            }
-            assertThat(connection.receiveFrame().isEmpty()).isEqualTo(isClosed);
-        }
+        connection.sendFrame(Requests.frame(ApiKeys.API_VERSIONS, VERSION, request));
+        ByteBuffer response = connection.receiveFrame().orElseThrow();
+        return new ApiVersionsResponseData(Requests.body(response, ApiKeys.API_VERSIONS, VERSION), (short) VERSION);
     }
 
     private String clusterId() {

@@ -112,8 +112,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         if (error == ErrorCode.REBOOTSTRAP_REQUIRED) {
             // Kafka's Java client 4.4 then closes its connections, but forgets the one to its group's coordinator.
             // That one would stay open and unusable, and the group would stand still for minutes.
-            responder.sendLast(new ApiVersionsResponse().errorCode(error.code()));
-            return;
+            responder.dismissClient();
         }
         if (error == ErrorCode.NONE && context.apiVersion() >= FIRST_VERSION_WITH_CLIENT_SOFTWARE) {
             context.connection()
