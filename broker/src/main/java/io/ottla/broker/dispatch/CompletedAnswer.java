@@ -1,6 +1,5 @@
 package io.ottla.broker.dispatch;
 
-import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /**
@@ -10,27 +9,7 @@ import java.util.function.UnaryOperator;
  * @param access the rights that {@code complete} may ask for
  */
 public record CompletedAnswer<R>(Responder<R> client, Access access, UnaryOperator<R> complete)
-        implements Responder<R> {
-
-    @Override
-    public void offload(Runnable work) {
-        client.offload(work);
-    }
-
-    @Override
-    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
-        client.offloadAfter(ready, work);
-    }
-
-    @Override
-    public void awaitFollowers() {
-        client.awaitFollowers();
-    }
-
-    @Override
-    public void whenNextArrives(Runnable action) {
-        client.whenNextArrives(action);
-    }
+        implements ForwardingResponder<R> {
 
     @Override
     public void send(R response) {
@@ -40,20 +19,5 @@ public record CompletedAnswer<R>(Responder<R> client, Access access, UnaryOperat
     @Override
     public void sendThrottled(R response, int throttleTimeMs) {
         access.run(() -> client.sendThrottled(complete.apply(response), throttleTimeMs), client::fail);
-    }
-
-    @Override
-    public void sendNothingThrottled(int throttleTimeMs) {
-        client.sendNothingThrottled(throttleTimeMs);
-    }
-
-    @Override
-    public void closeConnection(String why) {
-        client.closeConnection(why);
-    }
-
-    @Override
-    public void fail(Throwable cause) {
-        client.fail(cause);
     }
 }

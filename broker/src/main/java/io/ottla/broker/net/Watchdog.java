@@ -42,9 +42,17 @@ final class Watchdog {
         dismissedChecks = 0;
     }
 
-    /** Closes the connection if its client has sent no request within {@code checksMax} calls after a dismissal. */
+    /**
+     * Closes the connection if its client is silent for {@code checksMax} calls after a dismissal. Calls do not count
+     * while a request may be on its way.
+     */
     void closeIfDismissedFor(long checksMax) {
-        if (isDismissed && ++dismissedChecks > checksMax) {
+        if (!isDismissed
+                || connection.intake().isPaused()
+                || connection.reader().isMidFrame()) {
+            return;
+        }
+        if (++dismissedChecks > checksMax) {
             LOG.debug("Closed the connection of {}: its client was told to leave, and is silent", connection.info());
             isDismissed = false;
             connection.endWhenAnswered();

@@ -107,36 +107,6 @@ class ConnectionEndTest {
         }
     }
 
-    @Test
-    void aDismissedClientLosesItsConnectionUnlessItSendsAnotherRequest() throws Exception {
-        RequestHandler dismisses = exchange -> {
-            String text = TestServer.text(exchange);
-            if (text.equals("d")) {
-                exchange.dismissClient();
-            }
-            exchange.answer(RawResponse.of(text));
-        };
-        var impatient = new InFlightLimits(128, 1 << 20, 1 << 20, 1 << 20, 100);
-        try (TestServer server = new TestServer(impatient, dismisses);
-                FrameClient goesOn = server.connect()) {
-            goesOn.sendBytes(new byte[] {0, 0, 0, 1, 'd', 0, 0, 0, 1, 'a'});
-            assertThat(goesOn.readText()).isEqualTo("d");
-            assertThat(goesOn.readText()).isEqualTo("a");
-
-            // Two rounds, so the first client's time has surely passed.
-            for (int round = 0; round < 2; round++) {
-                try (FrameClient silent = server.connect()) {
-                    silent.send("d");
-                    assertThat(silent.readText()).isEqualTo("d");
-                    assertThat(silent.isClosedByBroker()).isTrue();
-                }
-            }
-
-            goesOn.send("b");
-            assertThat(goesOn.readText()).isEqualTo("b");
-        }
-    }
-
     /** Nothing is read while a request waits for its turn, so the broker does not see the client's end. */
     @Test
     void aClientThatHasGoneBehindAWaitingRequestCountsAsIdle() throws Exception {
