@@ -220,7 +220,7 @@ final class NaivePartition {
         logStartOffset = logStart;
         for (long offset = startOffset; offset < logStart; offset++) {
             switch (at(offset).state) {
-                case AVAILABLE, BACKING_OFF, ACQUIRED -> archive(offset);
+                case AVAILABLE, BLOCKED, BACKING_OFF, ACQUIRED -> archive(offset);
                 case ACKNOWLEDGED, ARCHIVING, ARCHIVED -> {}
             }
         }
