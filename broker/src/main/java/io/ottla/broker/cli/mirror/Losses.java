@@ -6,8 +6,11 @@ import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.observe.status.Words;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Says what a promotion without a wait gives up. The source may have taken records since its last answer. */
@@ -30,27 +33,41 @@ final class Losses {
         return lines;
     }
 
-    static String of(List<PartitionReport> reports, int partitions, long nowMs) {
-        MirrorSums sums = MirrorSums.of(reports);
-        int running = sums.partitions() - sums.stopped();
+    /** @param dueMs the source shows its records up to this time */
+    static String of(List<PartitionReport> reports, int partitions, long dueMs) {
+        List<PartitionReport> known = reports.stream()
+                .filter(one -> one.stopped().isEmpty() && (one.hasReachedSource() || one.lastTimestampMs() >= 0))
+                .toList();
         int transactions =
                 reports.stream().mapToInt(PartitionReport::openTransactions).sum();
         List<String> sentences = new ArrayList<>();
-        if (running > 0) {
-            Instant complete = Instant.ofEpochSecond((nowMs - sums.lagMs()) / 1000);
-            boolean isFirstCopy = reports.stream().anyMatch(one -> one.stopped().isEmpty() && one.isFirstCopy());
-            sentences.add((isFirstCopy
-                            ? "the first copy was not seen to end. Records of any age "
-                            : "complete up to " + complete + ". Later records ")
-                    + (sums.lagRecords() > 0 ? "are lost: at least " + sums.lagRecords() + "." : "may be lost."));
+        if (!known.isEmpty()) {
+            long lost = MirrorSums.of(known).lagRecords();
+            sentences.add(extentOf(known, dueMs) + (lost > 0 ? " are lost: at least " + lost + "." : " may be lost."));
         }
-        if (running < partitions) {
-            sentences.add("The loss in " + Words.some(partitions - running, "partition")
-                    + " is unknown: stopped, or without a leader.");
+        if (known.size() < partitions) {
+            sentences.add("The loss in " + Words.some(partitions - known.size(), "partition")
+                    + " is unknown: stopped, without a leader, or empty and cut off from the source.");
         }
         if (transactions > 0) {
             sentences.add("Its partitions abort " + Words.some(transactions, "open transaction") + ".");
         }
         return String.join(" ", sentences);
+    }
+
+    /** A leader that has yet to reach the source knows only its log, which is the beginning of the source's. */
+    private static String extentOf(List<PartitionReport> known, long dueMs) {
+        if (known.stream().anyMatch(one -> one.hasReachedSource() && one.isFirstCopy())) {
+            return "the first copy was not seen to end. Records of any age";
+        }
+        ToLongFunction<PartitionReport> completeMs =
+                one -> one.hasReachedSource() ? dueMs - one.lagMs() : one.lastTimestampMs();
+        PartitionReport slowest = Collections.min(known, Comparator.comparingLong(completeMs));
+        return "complete up to " + Instant.ofEpochSecond(completeMs.applyAsLong(slowest) / 1000)
+                + (slowest.hasReachedSource()
+                        ? ""
+                        : ", the time of the last record in partition "
+                                + slowest.partition().partition() + ", whose present leader has not reached the source")
+                + ". Later records";
     }
 }

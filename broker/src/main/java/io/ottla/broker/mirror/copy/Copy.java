@@ -48,6 +48,7 @@ final class Copy {
 
     private final int ownEpoch;
     private final long begunMs;
+    private final long lastTimestampMs;
     private final Lag lag;
     private final CopiedBatches batches;
     private Step step = Step.LOCATE;
@@ -79,7 +80,8 @@ final class Copy {
         this.stopped = storedStop;
         this.ownEpoch = partition.leadership().epoch();
         this.begunMs = nowMs;
-        this.lag = new Lag(Math.max(source.createdMs(), lastTimestampMs <= nowMs ? lastTimestampMs : NONE));
+        this.lastTimestampMs = lastTimestampMs <= nowMs ? lastTimestampMs : NONE;
+        this.lag = new Lag(Math.max(source.createdMs(), this.lastTimestampMs));
         this.batches = new CopiedBatches(partition, lag);
     }
 
@@ -235,6 +237,7 @@ final class Copy {
                 isChecked && stopped.isEmpty() ? Math.max(0, sourceEpoch) : -1,
                 ageMs < GUESS_AFTER_MS && sourceEnd == NONE ? Math.min(lagMs, ageMs) : lagMs,
                 lag.completeMs() == source.createdMs(),
+                lastTimestampMs,
                 partition.log().producers().inTransaction().size(),
                 batches.missedOffsets(),
                 stopped,

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param checkedEpoch the source's leader epoch in which its log continues the mirror's; -1 while that is unknown
  * @param lagMs the mirror has all that the source had committed this long ago
  * @param isFirstCopy true until the mirror is known to have caught up once. Until then, {@code lagMs} is only its age
+ * @param lastTimestampMs that of the log's last records when this leader began; -1 if it had none
  * @param missedOffsets the offsets that the source deleted before this leader could copy them
  * @param stopped the id of a {@link StopReason}, or empty
  * @param fault why the copying waits at present, or empty
@@ -24,10 +25,16 @@ public record PartitionReport(
         int checkedEpoch,
         long lagMs,
         boolean isFirstCopy,
+        long lastTimestampMs,
         int openTransactions,
         long missedOffsets,
         String stopped,
         String fault) {
+
+    /** False until the source has answered this leader. Until then, the lag is only a guess. */
+    public boolean hasReachedSource() {
+        return sourceEndOffset >= 0;
+    }
 
     public long lagRecords() {
         return Math.max(0, sourceEndOffset - endOffset);
@@ -50,6 +57,7 @@ public record PartitionReport(
                 .put("lagRecords", lagRecords())
                 .put("lagMs", lagMs)
                 .put("firstCopy", isFirstCopy)
+                .putKnown("lastTimestampMs", lastTimestampMs)
                 .put("openTransactions", openTransactions)
                 .put("missedOffsets", missedOffsets)
                 .put("stopped", stopped.isEmpty() ? null : stopped)
@@ -64,6 +72,7 @@ public record PartitionReport(
                 json.values().get("checkedEpoch") instanceof Long epoch ? epoch.intValue() : -1,
                 json.number("lagMs"),
                 Boolean.TRUE.equals(json.values().get("firstCopy")),
+                json.values().get("lastTimestampMs") instanceof Long ms ? ms : -1,
                 json.integer("openTransactions"),
                 json.number("missedOffsets"),
                 json.values().get("stopped") instanceof String reason ? reason : "",
