@@ -96,10 +96,33 @@ final class PeerLink implements PeerSocket.Events {
         step(connection::renew);
     }
 
-    /** Passes an event to the connection, and does the work that the connection returns. */
+    /**
+     * Passes an event to the connection, and does the work that the connection returns. If either fails, the connection
+     * counts as lost, so that its calls end.
+     */
     private void step(LongFunction<PeerWork> event) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        PeerWork work = event.apply(nowMs);
+        try {
+            carryOut(event.apply(nowMs), nowMs);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            LOG.error("Closed the connection to {}: this node has failed to serve it", node, e);
+            carryOut(connection.lost("this node has failed to serve the connection", nowMs), nowMs);
+        }
+    }
+
+    /** The connection hands out each outcome only once. So it is told even if the socket fails. */
+    private void carryOut(PeerWork work, long nowMs) {
+        try {
+            useSocket(work);
+        } finally {
+            if (work.deadlineMs < timerMs) {
+                startTimer(work.deadlineMs, nowMs);
+            }
+            work.finished.forEach(this::tell);
+        }
+    }
+
+    private void useSocket(PeerWork work) {
         if (!work.frames.isEmpty()) {
             if (settings.probe().isPresent()) {
                 work.frames.forEach(frame -> settings.probe().get().sent(frame.remaining()));
@@ -116,10 +139,6 @@ final class PeerLink implements PeerSocket.Events {
             socket = new PeerSocket(loop, this, settings.tls(), settings.login());
             socket.connect(node, names.beginningAfter(avoided), settings.times().connectMs());
         }
-        if (work.deadlineMs < timerMs) {
-            startTimer(work.deadlineMs, nowMs);
-        }
-        work.finished.forEach(this::tell);
     }
 
     private void startTimer(long deadlineMs, long nowMs) {

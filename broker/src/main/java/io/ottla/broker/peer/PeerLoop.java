@@ -12,8 +12,13 @@ public interface PeerLoop extends Executor {
     /** The time by a clock that never jumps, counted from any moment. */
     long steadyMs();
 
-    /** Returns a new set of connections, one to each node that is called. */
-    PeerCalls connections(PeerSettings settings, RandomGenerator random);
+    /** Returns a new set of connections, one to each node that is called. Each call ends, whatever befalls them. */
+    default PeerCalls connections(PeerSettings settings, RandomGenerator random) {
+        return new CallsWithDeadline(open(settings, random), this);
+    }
+
+    /** The bare connections for {@link #connections}. */
+    PeerCalls open(PeerSettings settings, RandomGenerator random);
 
     /** Begins to watch a node's port. Called on the loop, and so is {@code onChange}, with each new state. */
     WatchedPort watch(PeerAddress node, Consumer<WatchedPort.State> onChange);

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,7 +13,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsShortcut;
 import io.ottla.broker.security.sasl.ClientLogin;
@@ -114,6 +114,8 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
                 onLoop(() -> cannotConnect(Refusal.Cause.UNREACHABLE, "there is no port " + node.port()));
             } catch (LoginException e) {
                 onLoop(() -> cannotConnect(Refusal.Cause.NO_LOGIN, e.getMessage()));
+            } catch (RuntimeException e) {
+                onLoop(() -> cannotConnect(Refusal.Cause.UNREACHABLE, "this node cannot prepare a connection: " + e));
             }
         });
     }
@@ -158,25 +160,35 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
         ChannelFuture attempt = new Bootstrap()
                 .group(loop.loop())
                 .option(ChannelOption.ALLOCATOR, loop.buffers())
-                .channel(NioSocketChannel.class)
+                .channelFactory(loop.sockets())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, eachMs)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(handlers)
                 .connect(addresses.get(0));
-        channel = attempt.channel();
         address = addresses.get(0).getAddress();
+        if (attempt.cause() != null) {
+            // The channel may have no socket. It then cannot be closed, and calls its listeners on another thread.
+            attemptFailed(attempt.cause(), addresses, eachMs, handlers);
+            return;
+        }
+        channel = attempt.channel();
         attempt.addListener(done -> {
-            if (isClosed || done.isSuccess()) {
-                return;
-            }
-            isRefused &= done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException);
-            if (addresses.size() > 1) {
-                connect(addresses.subList(1, addresses.size()), eachMs, handlers);
-            } else {
-                connectFailed(Refusal.Cause.UNREACHABLE, describe(done.cause()));
+            if (!isClosed && !done.isSuccess()) {
+                attemptFailed(done.cause(), addresses, eachMs, handlers);
             }
         });
+    }
+
+    /** Goes on with the addresses after the first one. */
+    private void attemptFailed(
+            Throwable cause, List<InetSocketAddress> addresses, int eachMs, ChannelHandler handlers) {
+        isRefused &= cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
+        if (addresses.size() > 1) {
+            connect(addresses.subList(1, addresses.size()), eachMs, handlers);
+        } else {
+            connectFailed(Refusal.Cause.UNREACHABLE, describe(cause));
+        }
     }
 
     /**
@@ -187,9 +199,10 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
         if (failure instanceof ConnectTimeoutException) {
             return PeerConnection.NO_CONNECTION;
         }
-        return failure.getCause() == null
+        String reason = failure.getCause() == null
                 ? failure.getMessage()
                 : failure.getCause().getMessage();
+        return failure instanceof ChannelException ? "this node cannot open a socket: " + reason : reason;
     }
 
     private void cannotConnect(Refusal.Cause cause, String detail) {

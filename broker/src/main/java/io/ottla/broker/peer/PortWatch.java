@@ -1,6 +1,5 @@
 package io.ottla.broker.peer;
 
-import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -31,7 +30,7 @@ final class PortWatch implements WatchedPort {
      */
     private static final long LASTING_NS = TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
 
-    private final EventLoop loop;
+    private final SocketLoop loop;
     private final PeerAddress node;
     private final PeerSocket.HostNames names;
     private final Consumer<State> onChange;
@@ -42,12 +41,13 @@ final class PortWatch implements WatchedPort {
     private boolean wasShort;
     private boolean isClosed;
 
-    PortWatch(EventLoop loop, PeerAddress node, PeerSocket.HostNames names, Consumer<State> onChange) {
+    PortWatch(SocketLoop loop, PeerAddress node, PeerSocket.HostNames names, Consumer<State> onChange) {
         this.loop = loop;
         this.node = node;
         this.names = names;
         this.onChange = onChange;
-        this.lookUps = loop.scheduleWithFixedDelay(this::followName, LOOK_UP_MS, LOOK_UP_MS, TimeUnit.MILLISECONDS);
+        this.lookUps =
+                loop.loop().scheduleWithFixedDelay(this::followName, LOOK_UP_MS, LOOK_UP_MS, TimeUnit.MILLISECONDS);
         connect();
     }
 
@@ -73,13 +73,13 @@ final class PortWatch implements WatchedPort {
 
     private void connect() {
         if (!isClosed) {
-            socket = new PeerSocket(new SocketLoop(loop), new Events(), Optional.empty(), Optional.empty());
+            socket = new PeerSocket(loop, new Events(), Optional.empty(), Optional.empty());
             socket.connect(node, names, CONNECT_MS);
         }
     }
 
     private void connectLater() {
-        Future<?> unused = loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
+        loop.after(RETRY_MS, this::connect);
     }
 
     @Override

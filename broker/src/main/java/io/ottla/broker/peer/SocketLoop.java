@@ -1,14 +1,26 @@
 package io.ottla.broker.peer;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** A loop of Netty, with real sockets and the system's clock. */
-public record SocketLoop(EventLoop loop, ByteBufAllocator buffers) implements PeerLoop {
+/**
+ * A loop of Netty, with real sockets and the system's clock.
+ *
+ * @param sockets opens a socket, or throws if the process has no file left for it
+ */
+public record SocketLoop(EventLoop loop, ByteBufAllocator buffers, ChannelFactory<Channel> sockets)
+        implements PeerLoop {
+    public SocketLoop(EventLoop loop, ByteBufAllocator buffers) {
+        this(loop, buffers, NioSocketChannel::new);
+    }
+
     public SocketLoop(EventLoop loop) {
         this(loop, ByteBufAllocator.DEFAULT);
     }
@@ -29,12 +41,12 @@ public record SocketLoop(EventLoop loop, ByteBufAllocator buffers) implements Pe
     }
 
     @Override
-    public PeerCalls connections(PeerSettings settings, RandomGenerator random) {
+    public PeerCalls open(PeerSettings settings, RandomGenerator random) {
         return new Peers(this, settings, random, InetAddress::getAllByName);
     }
 
     @Override
     public WatchedPort watch(PeerAddress node, Consumer<WatchedPort.State> onChange) {
-        return new PortWatch(loop, node, InetAddress::getAllByName, onChange);
+        return new PortWatch(this, node, InetAddress::getAllByName, onChange);
     }
 }

@@ -63,7 +63,7 @@ class PortWatchTest {
     void open() throws Exception {
         port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         PeerAddress node = new PeerAddress("127.0.0.1", port.getLocalPort());
-        watch = loop.submit(() -> new PortWatch(loop, node, this::addressesOf, this::changed))
+        watch = loop.submit(() -> new PortWatch(new SocketLoop(loop), node, this::addressesOf, this::changed))
                 .get();
     }
 

@@ -80,8 +80,8 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
 
     private record Loop(PeerLoop real, Cable cable) implements PeerLoop {
         @Override
-        public PeerCalls connections(PeerSettings settings, RandomGenerator random) {
-            return cable.before(real.connections(settings, random), real);
+        public PeerCalls open(PeerSettings settings, RandomGenerator random) {
+            return cable.before(real.open(settings, random), real);
         }
 
         @Override

@@ -33,7 +33,7 @@ record SimulatedLoop(SimulatedProcess process, TaskQueue tasks, int address) imp
     }
 
     @Override
-    public PeerCalls connections(PeerSettings settings, RandomGenerator random) {
+    public PeerCalls open(PeerSettings settings, RandomGenerator random) {
         return settings.clientId().equals(SourceCluster.CLIENT_ID)
                 ? new SimulatedConnections(
                         this, process.cluster.otherSite(), SimulatedSites.addressAtSource(process.id))
