@@ -107,7 +107,8 @@ final class PeerLogin {
     }
 
     private WireReader body(ByteBuffer frame, ApiKey key, int ofVersion) {
-        WireReader in = new WireReader(frame);
+        // Azure's Event Hubs sends null in place of no bytes.
+        WireReader in = new WireReader(frame).takingNullBytes();
         ResponseHeader header = ResponseHeader.read(in, HeaderVersions.response(key, ofVersion));
         if (header.correlationId() != correlation) {
             throw new MalformedMessage("not the answer to " + key.apiName());

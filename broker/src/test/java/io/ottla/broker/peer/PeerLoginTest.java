@@ -37,6 +37,25 @@ class PeerLoginTest {
         assertThat(socket.sent).isEmpty();
     }
 
+    /** Azure's Event Hubs sends null in place of no bytes, which the protocol forbids there. */
+    @Test
+    void nullCountsAsAnEmptyAnswer() {
+        socket.call("a");
+        greet();
+        socket.answer(socket.takeHeader(ApiKey.SASL_HANDSHAKE), new SaslHandshakeResponse());
+        ByteBuffer answer =
+                FakeSocket.response(socket.takeHeader(ApiKey.SASL_AUTHENTICATE), new SaslAuthenticateResponse());
+        // The compact length of the bytes comes before the session's time and the count of tags.
+        int lengthAt = answer.limit() - 1 - Long.BYTES - 1;
+        assertThat(answer.get(lengthAt)).isOne();
+
+        socket.receive(answer.put(lengthAt, (byte) 0));
+
+        assertThat(socket.outcomes).isEmpty();
+        socket.answerHeartbeat(7);
+        assertThat(socket.outcomes).containsExactly(FakeSocket.answered(7, 4));
+    }
+
     @Test
     void aRefusedLoginRefusesTheCalls() {
         socket.call("a");

@@ -187,7 +187,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         if (size < 0 || size > ANSWER_BYTES_MAX) {
             throw new IOException("a broker's answer to " + api.apiName() + " cannot have " + size + " bytes");
         }
-        WireReader answer = new WireReader(read(size, api));
+        WireReader answer = new WireReader(read(size, api)).takingNullBytes();
         answerBytes.add(Integer.BYTES + (long) size);
         ResponseHeader.read(answer, HeaderVersions.response(api, version));
         return ApiMessages.readResponse(api.id(), answer, version);
