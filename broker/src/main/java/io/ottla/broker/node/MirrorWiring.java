@@ -68,6 +68,7 @@ final class MirrorWiring implements BrokerPart {
         Optional<ClientLogin> login = source.security().login();
         login.ifPresent(own -> node.parts().add("The login at " + source.name(), own::stop));
         PeerSettings peers = PeerSettings.defaults(SourceCluster.CLIENT_ID)
+                .toOtherCluster()
                 .over(source.security().tls().map(tls -> open(source.name(), tls)))
                 .withLogin(login);
         return new SourceCluster(

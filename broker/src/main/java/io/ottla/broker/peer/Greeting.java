@@ -20,15 +20,16 @@ import java.util.Map;
  * the node knows. From version 5 on, it names the expected cluster and node, and any other node refuses it (KIP-1242).
  *
  * <p>The node may be too old for the version of this request. Then it answers in version 0 (KIP-511). This answer may
- * list only the node's versions of ApiVersions.
+ * list only the node's versions of ApiVersions. Before Kafka 2.4, it lists nothing.
  */
 record Greeting(int correlation, int version) {
+    static final int NEWEST = ApiKey.API_VERSIONS.versions().highest();
+
+    /** Each broker knows this version. */
+    static final int OLDEST = 0;
+
     private static final String SOFTWARE = "ottla";
     private static final String SOFTWARE_VERSION = "1";
-
-    static Greeting newest(int correlation) {
-        return new Greeting(correlation, ApiKey.API_VERSIONS.versions().highest());
-    }
 
     ByteBuffer frame(String clientId, PeerAddress expected) {
         RequestHeader header = new RequestHeader()
@@ -70,10 +71,10 @@ record Greeting(int correlation, int version) {
         return new Versions(error, versions);
     }
 
-    /** The greeting in the newest version that both nodes know, or this greeting if there is none. */
+    /** The greeting in the newest version that both nodes are known to have. */
     Greeting inKnownVersion(Versions known, int nextCorrelation) {
         VersionRange common = ApiKey.API_VERSIONS.versions().intersect(known.of(ApiKey.API_VERSIONS));
-        return common.isEmpty() ? this : new Greeting(nextCorrelation, common.highest());
+        return new Greeting(nextCorrelation, common.isEmpty() ? OLDEST : common.highest());
     }
 
     /** @param error {@link ErrorCode#UNSUPPORTED_VERSION} if the list is not complete */

@@ -23,6 +23,7 @@ import java.util.random.RandomGenerator;
  *   Idle ─call─► Connecting ─connected─► Greeted ─versions─► LoggingIn ─logged in─► Open
  *
  *   Connecting, Greeted, LoggingIn ─failed─► Paused ─call after the pause─► Connecting
+ *   Greeted ─failed at another cluster─► Connecting, for a greeting in the oldest version
  *   Open ─lost with calls─► Paused
  *   Open ─lost without calls─► Idle
  *   Open ─login ends soon, key is worn, or host has moved─► Connecting, or Idle without calls
@@ -71,7 +72,7 @@ final class PeerConnection {
     private sealed interface State {
         record Idle() implements State {}
 
-        record Connecting(long untilMs) implements State {}
+        record Connecting(int greetingVersion, long untilMs) implements State {}
 
         record Greeted(Greeting greeting, long untilMs) implements State {}
 
@@ -120,9 +121,11 @@ final class PeerConnection {
     }
 
     PeerWork connected(long nowMs) {
-        if (state instanceof State.Connecting) {
+        if (state instanceof State.Connecting connecting) {
             lastCorrelation++;
-            greet(Greeting.newest(lastCorrelation), nowMs + settings.times().greetingMs());
+            greet(
+                    new Greeting(lastCorrelation, connecting.greetingVersion()),
+                    nowMs + settings.times().greetingMs());
         }
         return workUntilNext();
     }
@@ -263,8 +266,12 @@ final class PeerConnection {
 
     private void connectFor(PendingCall<?> call, long nowMs) {
         add(call);
+        state = connect(Greeting.NEWEST, nowMs);
+    }
+
+    private State connect(int greetingVersion, long nowMs) {
         work.connects = true;
-        state = new State.Connecting(nowMs + settings.times().connectMs());
+        return new State.Connecting(greetingVersion, nowMs + settings.times().connectMs());
     }
 
     private void sendAll(State.Open open) {
@@ -372,8 +379,7 @@ final class PeerConnection {
         if (nowMs < open.renewMs()) {
             sendAll(open);
         } else if (!calls.hasSent()) {
-            work.connects = calls.hasUnsent();
-            over(work.connects ? new State.Connecting(nowMs + settings.times().connectMs()) : new State.Idle());
+            over(calls.hasUnsent() ? connect(Greeting.NEWEST, nowMs) : new State.Idle());
         }
     }
 
@@ -388,7 +394,7 @@ final class PeerConnection {
             throw new MalformedMessage("nothing was asked");
         }
         int version = call.commonVersions(open.versions().of(call.call().api())).highest();
-        WireReader in = new WireReader(frame);
+        WireReader in = new WireReader(frame).takingNullBytes();
         ResponseHeader header =
                 ResponseHeader.read(in, HeaderVersions.response(call.call().api(), version));
         if (header.correlationId() != call.correlation()) {
@@ -415,9 +421,23 @@ final class PeerConnection {
     /** Ends the connection or the attempt to make one, and refuses the calls that wait for it. */
     private void giveUp(Refusal.Cause cause, String detail, long nowMs) {
         work.avoidsAddress = state instanceof State.Greeted;
+        if (mayTakeOlderGreeting() && cause != Refusal.Cause.WRONG_NODE) {
+            over(connect(Greeting.OLDEST, nowMs));
+            return;
+        }
         long pauseMs = pause.nextMs();
         refuseAll(cause, detail, pauseMs);
         over(new State.Paused(cause, detail, nowMs + pauseMs));
+    }
+
+    /**
+     * Some services, such as Azure's Event Hubs, end the connection at a version that they lack. A node of the own
+     * cluster never does, and must get the greeting that names it.
+     */
+    private boolean mayTakeOlderGreeting() {
+        return settings.isOtherCluster()
+                && state instanceof State.Greeted greeted
+                && greeted.greeting().version() > Greeting.OLDEST;
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param tls the encryption of the connections; empty if there is none
  * @param login this node's login at other nodes; empty if they need none
  * @param probe counts the traffic; empty if nobody reads the counts
+ * @param isOtherCluster true if the nodes may be any software that speaks Kafka's protocol
  */
 public record PeerSettings(
         String clientId,
@@ -18,12 +19,13 @@ public record PeerSettings(
         Times times,
         Optional<TlsEndpoint> tls,
         Optional<ClientLogin> login,
-        Optional<PeerProbe> probe) {
+        Optional<PeerProbe> probe,
+        boolean isOtherCluster) {
 
     /** Settings without a probe. */
     public PeerSettings(
             String clientId, Limits limits, Times times, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
-        this(clientId, limits, times, tls, login, Optional.empty());
+        this(clientId, limits, times, tls, login, Optional.empty(), false);
     }
 
     /** Settings for nodes with neither TLS nor logins. */
@@ -63,26 +65,37 @@ public record PeerSettings(
     /** The same settings with another limit for the size of a response. */
     public PeerSettings withResponseBytes(int bytesMax) {
         return new PeerSettings(
-                clientId, new Limits(limits.calls(), limits.requestBytes(), bytesMax), times, tls, login, probe);
+                clientId,
+                new Limits(limits.calls(), limits.requestBytes(), bytesMax),
+                times,
+                tls,
+                login,
+                probe,
+                isOtherCluster);
     }
 
     /** The same settings for connections with this encryption. */
     public PeerSettings over(Optional<TlsEndpoint> encryption) {
-        return new PeerSettings(clientId, limits, times, encryption, login, probe);
+        return new PeerSettings(clientId, limits, times, encryption, login, probe, isOtherCluster);
     }
 
     /** The same settings with another client id. */
     public PeerSettings named(String id) {
-        return new PeerSettings(id, limits, times, tls, login, probe);
+        return new PeerSettings(id, limits, times, tls, login, probe, isOtherCluster);
     }
 
     /** The same settings with a login. */
     public PeerSettings withLogin(Optional<ClientLogin> used) {
-        return new PeerSettings(clientId, limits, times, tls, used, probe);
+        return new PeerSettings(clientId, limits, times, tls, used, probe, isOtherCluster);
     }
 
     /** The same settings with a probe. */
     public PeerSettings countedBy(Optional<PeerProbe> counter) {
-        return new PeerSettings(clientId, limits, times, tls, login, counter);
+        return new PeerSettings(clientId, limits, times, tls, login, counter, isOtherCluster);
+    }
+
+    /** The same settings for the brokers of another cluster. */
+    public PeerSettings toOtherCluster() {
+        return new PeerSettings(clientId, limits, times, tls, login, probe, true);
     }
 }
