@@ -2,6 +2,8 @@ package io.ottla.broker.mirror.copy;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.mirror.report.StopReason;
+import io.ottla.storage.log.AtLeast;
+import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerView;
@@ -11,6 +13,7 @@ import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import io.ottla.wire.io.MalformedMessage;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -18,6 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** Checks the batches of a source's partition, and stages them in the mirror's log. Owned by a {@link Copy}. */
 final class CopiedBatches {
+    static final String UNREADABLE_END = "the end of the mirror's log cannot be read yet";
+
     private static final Logger LOG = LoggerFactory.getLogger(CopiedBatches.class);
 
     /** An empty batch spans at most this many offsets, so that a segment has room for records after it. */
@@ -55,21 +60,46 @@ final class CopiedBatches {
         return partition.log().stagedEndOffset();
     }
 
-    /** Compares the mirror's last batch with the first of {@code records}, which were fetched at its last offset. */
+    /** Compares the mirror's last batch with {@code records}, which were fetched at its last offset. */
     Optional<Setback> compare(RecordBatch own, ByteBuffer records) {
         try {
             BatchCursor cursor = new BatchCursor(records);
-            if (!cursor.advance() || !LegacyBatch.isIntact(cursor.batch())) {
-                return damaged(own.baseOffset(), "it is incomplete, or its CRC is wrong");
+            while (cursor.advance() && LegacyBatch.isIntact(cursor.batch())) {
+                boolean isLegacy = cursor.batch().magic() != RecordBatch.MAGIC;
+                RecordBatch theirs = LegacyBatch.upgraded(cursor.batch());
+                if (theirs.lastOffset() >= own.lastOffset() || cursor.remaining() == 0) {
+                    boolean isEqual = theirs.crc() == own.crc() && theirs.baseOffset() == own.baseOffset();
+                    return isEqual || (compacts() && (isLegacy || mayBeCompacted(own, theirs)))
+                            ? Optional.empty()
+                            : compareRecords(theirs);
+                }
             }
-            boolean isLegacy = cursor.batch().magic() != RecordBatch.MAGIC;
-            RecordBatch theirs = LegacyBatch.upgraded(cursor.batch());
-            boolean isEqual = theirs.crc() == own.crc() && theirs.baseOffset() == own.baseOffset();
-            return isEqual || (compacts() && (isLegacy || mayBeCompacted(own, theirs)))
-                    ? Optional.empty()
-                    : Setback.diverged("the mirror ends with " + own + ", but the source has " + theirs);
+            return damaged(own.baseOffset(), "it is incomplete, or its CRC is wrong");
         } catch (MalformedMessage malformed) {
             return damaged(own.baseOffset(), malformed.getMessage());
+        }
+    }
+
+    /** Compares the records of the mirror's last batch with those of a batch that has other bytes. */
+    private Optional<Setback> compareRecords(RecordBatch theirs) {
+        if (partition.log().hasStaged()) {
+            return Setback.fault(UNREADABLE_END);
+        }
+        if (!(partition.log().read(end() - 1, 0, AtLeast.ONE_BATCH, end()) instanceof LogSlice slice)) {
+            return Setback.diverged("the mirror ends at offset " + end() + ", within the source's " + theirs);
+        }
+        try {
+            BatchCursor own = new BatchCursor(slice.toBuffer());
+            if (!own.advance() || !own.batch().isCrcValid()) {
+                return Setback.fault(UNREADABLE_END);
+            }
+            return theirs.nextOffset() >= end() && RebuiltBatches.agree(own.batch(), theirs, compacts())
+                    ? Optional.empty()
+                    : Setback.diverged("the mirror ends with " + own.batch() + ", but the source has " + theirs);
+        } catch (UncheckedIOException unreadable) {
+            return Setback.fault(UNREADABLE_END);
+        } finally {
+            slice.release();
         }
     }
 
@@ -117,7 +147,7 @@ final class CopiedBatches {
             partition.log().truncateFullyAndStartAt(batch.baseOffset(), nowMs);
         }
         if (batch.baseOffset() < end()) {
-            return Setback.diverged("the mirror ends at offset " + end() + ", within the source's " + batch);
+            return compareRecords(batch).or(() -> stage(RebuiltBatches.from(end(), batch), sourceStart, nowMs));
         }
         if (isFresh || partition.log().logStartOffset() == end()) {
             emptyMs = nowMs;

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * The copying of one partition, in one epoch of its leader here. Owned by the partition's shard.
  *
  * <pre>
- *   LOCATE ──the source's start is known──► CHECK ──its batch at our end equals ours──► COPY
+ *   LOCATE ──the source's start is known──► CHECK ──its records at our end equal ours─► COPY
  *     ▲                └─────────there is no batch to compare──────────────────────────▲ │
  *     └───────────────any error, another leader at the source, a new connection───────────┘
  * </pre>
@@ -138,7 +138,7 @@ final class Copy {
         Optional<RecordBatch> own = partition.log().search().lastBatch();
         if (partition.log().hasStaged()
                 || (own.isEmpty() && partition.log().health().isDamaged())) {
-            return Setback.fault("the end of the mirror's log cannot be read yet");
+            return Setback.fault(CopiedBatches.UNREADABLE_END);
         }
         last = own.filter(batch -> batch.recordCount() > 0 && batch.lastOffset() >= startOffset)
                 .orElse(null);

@@ -7,6 +7,7 @@
  *    └ SourceFetcher one for each of those leaders: one request at a time, in a SourceSession
  *       └ Copy       one for each partition: where to ask, and what an answer means
  *          └ CopiedBatches  checks the batches, and stages them
+ *             └ RebuiltBatches  compares and cuts those that differ in their bytes
  * </pre>
  *
  * <p>The only stored position is the log's end. Nothing here truncates a log.
