@@ -406,6 +406,8 @@
       </activation>
       <modules>
         <module>compat-tests/reference/aiven</module>
+        <module>compat-tests/reference/kafka-2.1</module>
+        <module>compat-tests/reference/kafka-2.3</module>
         <module>compat-tests/reference/kafka-2.8</module>
         <module>compat-tests/reference/kafka-3.9</module>
         <module>compat-tests/reference/kafka-4.1</module>

@@ -144,6 +144,32 @@
         </dependency>
         <dependency>
           <groupId>io.ottla</groupId>
+          <artifactId>ottla-reference-2.1</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.ottla</groupId>
+          <artifactId>ottla-reference-2.3</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.ottla</groupId>
           <artifactId>ottla-reference-2.8</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

@@ -12,10 +12,14 @@
   <name>Ottla :: reference</name>
   <description>Apache Kafka's broker and tools, copied to target/lib as their own class path.</description>
 
+  <properties>
+    <scala.release>2.13</scala.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
+      <artifactId>kafka_${scala.release}</artifactId>
       <version>${kafka.version}</version>
       <scope>runtime</scope>
     </dependency>

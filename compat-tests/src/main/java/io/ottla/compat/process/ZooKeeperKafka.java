@@ -7,13 +7,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 
-/** Kafka 2.8, with a ZooKeeper of its own on the controller's port. {@link #end} kills both. For use by one thread. */
+/** An old Kafka, with a ZooKeeper of its own on the controller's port. {@link #end} kills both. For use by one thread. */
 public final class ZooKeeperKafka extends BrokerProcess {
+    private final ReferenceJvm release;
     private Path propertiesFile;
     private Process zooKeeper;
 
-    public ZooKeeperKafka(TargetSettings settings) {
+    public ZooKeeperKafka(ReferenceJvm release, TargetSettings settings) {
         super(settings);
+        this.release = release;
     }
 
     @Override
@@ -33,7 +35,7 @@ public final class ZooKeeperKafka extends BrokerProcess {
                             "clientPort=" + settings().controllerPort(),
                             "admin.enableServer=false"));
             String main = "org.apache.zookeeper.server.ZooKeeperServerMain";
-            zooKeeper = new ProcessBuilder(ReferenceJvm.KAFKA_2_8.tool(main, List.of(config.toString())))
+            zooKeeper = new ProcessBuilder(release.tool(main, List.of(config.toString())))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.resolve("zookeeper.log").toFile()))
@@ -52,7 +54,7 @@ public final class ZooKeeperKafka extends BrokerProcess {
 
     @Override
     List<String> command() {
-        return ReferenceJvm.KAFKA_2_8.broker(propertiesFile);
+        return release.broker(propertiesFile);
     }
 
     public void end() {

@@ -27,6 +27,13 @@ public enum ReferenceJvm {
 
     /** The same with Kafka 2.8, which needs ZooKeeper, and which only {@code -Plong} downloads. */
     KAFKA_2_8("kafka-2.8"),
+
+    /** Like {@link #KAFKA_2_8}. The last release that refuses a new ApiVersions without naming its own versions. */
+    KAFKA_2_3("kafka-2.3"),
+
+    /** Like {@link #KAFKA_2_8}. The oldest release that can be mirrored. */
+    KAFKA_2_1("kafka-2.1"),
+
     /** The options of Kafka's own start scripts, for measurements. */
     STOCK("") {
         @Override

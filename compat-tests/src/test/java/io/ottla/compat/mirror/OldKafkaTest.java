@@ -7,33 +7,39 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.ZooKeeperKafka;
+import io.ottla.compat.tool.ReferenceJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Mirrors what only an old Kafka has: messages of the formats v0 and v1, and a compacted log that ends in a gap. */
+/** Mirrors old releases of Kafka, with what only they have: messages of the formats v0 and v1, and a compacted log that ends in a gap. */
 @Tag("long")
 class OldKafkaTest {
+    private static final Map<String, Object> GROUP = Map.of("group.id", "readers", "group.protocol", "classic");
+    private static final TopicPartition READ = new TopicPartition("v1", 0);
+
     @TempDir
     Path folder;
 
     private ZooKeeperKafka source;
     private Target mirror;
 
-    @BeforeEach
-    void start() {
-        source = new ZooKeeperKafka(TargetSettings.in(folder.resolve("source")));
+    private void start(ReferenceJvm release) {
+        source = new ZooKeeperKafka(release, TargetSettings.in(folder.resolve("source")));
         mirror = TargetKind.OTTLA.create(TargetSettings.in(folder.resolve("mirror"))
                 .with("ottla.mirror.old.bootstrap.servers", source.bootstrap()));
         mirror.launch();
@@ -47,12 +53,17 @@ class OldKafkaTest {
         source.end();
     }
 
-    @Test
-    void allRecordsKeepTheirOffsets() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"KAFKA_2_1", "KAFKA_2_3", "KAFKA_2_8"})
+    void allRecordsKeepTheirOffsets(ReferenceJvm release) throws Exception {
+        start(release);
         List<String> topics = List.of("v0", "v1", "table");
         writeOldFormat("v0", "0.9.0");
         writeOldFormat("v1", "0.10.2");
         writeTableThatEndsInAGap();
+        try (var consumer = Clients.consumer(source, GROUP)) {
+            consumer.commitSync(Map.of(READ, new OffsetAndMetadata(5)));
+        }
 
         MirrorCommand.succeed(mirror, "start", "old", "--topics", ".*");
         MirrorCommand.succeed(mirror, "promote", "old", "--quiet-seconds", "1");
@@ -64,10 +75,22 @@ class OldKafkaTest {
                     .isEqualTo(send(source, topic, "none", "key", "own"));
         }
         assertThat(read(mirror, "table").getLast()).startsWith("10 ");
+        try (var consumer = Clients.consumer(mirror, GROUP)) {
+            assertThat(consumer.committed(Set.of(READ)).get(READ).offset()).isEqualTo(5);
+        }
+    }
+
+    /** Before Kafka 2.4, a request must name the number of replicas. */
+    private void create(String topic, Map<String, String> configs) throws Exception {
+        try (var admin = Clients.admin(source)) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+        }
     }
 
     private void writeOldFormat(String topic, String version) throws Exception {
-        Clients.createTopic(source, topic, 1, Map.of("message.format.version", version));
+        create(topic, Map.of("message.format.version", version));
         for (String compression : List.of("none", "gzip", "snappy", "lz4")) {
             send(source, topic, compression, "key", "one", "two", "three");
         }
@@ -75,7 +98,7 @@ class OldKafkaTest {
 
     /** Leaves the files as the cleaner does when it removes the last batches before an empty segment. */
     private void writeTableThatEndsInAGap() throws Exception {
-        Clients.createTopic(source, "table", 1, Map.of("cleanup.policy", "compact"));
+        create("table", Map.of("cleanup.policy", "compact"));
         long lastOffset = send(source, "table", "none", "kept", "only");
         source.stop();
         Files.createFile(source.dataFolder().resolve("table-0/%020d.log".formatted(lastOffset + 10)));

@@ -7,6 +7,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.ZooKeeperKafka;
+import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class SwitchOverTest {
         TargetSettings old = behindFront("source", frontPorts.get(0), kind == Source.KAFKA);
         source = switch (kind) {
             case KAFKA -> TargetKind.REFERENCE.create(old);
-            case KAFKA_WITH_ZOOKEEPER -> new ZooKeeperKafka(old);
+            case KAFKA_WITH_ZOOKEEPER -> new ZooKeeperKafka(ReferenceJvm.KAFKA_2_8, old);
             case OTTLA -> TargetKind.OTTLA.create(old);
         };
         mirror = TargetKind.OTTLA.create(behindFront("mirror", frontPorts.get(1), false)
