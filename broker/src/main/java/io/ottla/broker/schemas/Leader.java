@@ -27,9 +27,13 @@ record Leader(Uuid topicId, int id, int epoch) {
         return !equals(NO_TOPIC);
     }
 
-    /** Throws if the topic exists and has no leader. */
+    /** True if the topic exists and has no leader. */
+    boolean isMissing() {
+        return hasTopic() && id < 0;
+    }
+
     void checkPresence() throws UnavailableException {
-        if (hasTopic() && id < 0) {
+        if (isMissing()) {
             throw new UnavailableException("it has no leader");
         }
     }

@@ -8,6 +8,7 @@ import io.ottla.schemas.image.Change;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.schemas.rest.Outcome;
+import io.ottla.schemas.rest.Reach;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
@@ -105,28 +106,41 @@ public final class SchemaService implements Schemas {
                     .ofEverything().stream().limit(CLEARED_AT_ONCE).toList();
             return new Outcome(null, changes.isEmpty() ? List.of() : topic.recordsFor(changes));
         };
-        return untilClosed(change(some)
+        return untilClosed(catchUps.begin()
+                .thenCompose(reading -> change(reading, some))
                 .thenCompose(
                         outcome -> outcome.records().isEmpty() ? CompletableFuture.completedFuture(null) : clear()));
     }
 
     /** Answers a request of the API. The result does not fail. */
     public CompletableFuture<Response> answer(Request request, Rights rights) {
-        Supplier<CompletableFuture<Response>> decided =
-                () -> change(topic -> api.decide(request, topic, rights)).thenApply(Outcome::response);
-        return untilClosed(check(() -> api.answerWithoutCatchingUp(request, known(), rights))
-                        .thenCompose(known ->
-                                known.map(CompletableFuture::completedFuture).orElseGet(decided)))
+        Reach reach = node.leader().isMissing() ? Reach.NO_LEADER : Reach.WHOLE;
+        return untilClosed(answerFromImage(request, rights, reach, () -> answerAfterCatchUp(request, rights)))
                 .exceptionally(SchemaService::errorFor);
     }
 
-    private CompletableFuture<Outcome> change(Function<SchemaTopic, Outcome> decide) {
-        return catchUps.begin()
-                .thenApply(Reading::topic)
-                .thenCompose(topic -> check(() -> decide.apply(topic))
-                        .thenCompose(outcome -> outcome.records().isEmpty()
-                                ? CompletableFuture.completedFuture(outcome)
-                                : writer.write(topic, outcome, decide)));
+    private CompletableFuture<Response> answerFromImage(
+            Request request, Rights rights, Reach reach, Supplier<CompletableFuture<Response>> otherwise) {
+        return check(() -> api.answerWithoutCatchingUp(request, known(), rights, reach))
+                .thenCompose(
+                        known -> known.map(CompletableFuture::completedFuture).orElseGet(otherwise));
+    }
+
+    private CompletableFuture<Response> answerAfterCatchUp(Request request, Rights rights) {
+        CompletableFuture<Reading> caughtUp = catchUps.begin();
+        Function<SchemaTopic, Outcome> decide = topic -> api.decide(request, topic, rights);
+        return caughtUp.handle((reading, failure) -> Optional.ofNullable(failure))
+                .thenCompose(failure -> failure.isEmpty()
+                        ? change(caughtUp.join(), decide).thenApply(Outcome::response)
+                        : answerFromImage(
+                                request, rights, Reach.CUT_OFF, () -> CompletableFuture.failedFuture(failure.get())));
+    }
+
+    private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide) {
+        return check(() -> decide.apply(reading.topic()))
+                .thenCompose(outcome -> outcome.records().isEmpty()
+                        ? CompletableFuture.completedFuture(outcome)
+                        : writer.write(reading.topic(), outcome, decide));
     }
 
     private <T> CompletableFuture<T> check(Supplier<T> task) {

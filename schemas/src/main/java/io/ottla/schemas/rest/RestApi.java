@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Answers the requests of the registry's API. Any thread may use it, but a check can take seconds.
  *
  * <p>A server first tries {@link #answerWithoutCatchingUp}. If that has no answer, it reads the topic to its end, and
- * calls {@link #decide}.
+ * calls {@link #decide}. If it cannot, it tries the former again, with {@link Reach#CUT_OFF}.
  */
 public final class RestApi {
     /** The largest body that a server has to read: the longest schema, with room for its escapes. */
@@ -46,7 +46,7 @@ public final class RestApi {
     }
 
     /** Answers from an image that may be behind: a known id, version or schema, or an address without a route. */
-    public Optional<Response> answerWithoutCatchingUp(Request request, Registry registry, Rights rights) {
+    public Optional<Response> answerWithoutCatchingUp(Request request, Registry registry, Rights rights, Reach reach) {
         Routed routed;
         try {
             routed = route(request, registry, rights);
@@ -54,8 +54,10 @@ public final class RestApi {
             return Optional.of(Response.error(refusal.reason(), refusal.getMessage()));
         }
         try {
-            return routed.route().lasts().test(routed.call())
-                    ? Optional.of(routed.route().handler().apply(routed.call()).result())
+            return routed.route().lasts().test(routed.call(), reach)
+                    ? Optional.of(routed.route().handler().apply(routed.call()))
+                            .filter(decided -> decided.changes().isEmpty())
+                            .map(Decided::result)
                     : Optional.empty();
         } catch (Refusal | TooLargeException decidedLater) {
             return Optional.empty();

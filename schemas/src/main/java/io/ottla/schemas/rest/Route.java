@@ -7,21 +7,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * A method and a path, and the code that answers them.
  *
  * @param pattern its segments. One in braces, such as <code>{subject}</code>, matches any
- * @param lasts tells if an answer without an error may come from an image that is behind the topic
+ * @param lasts tells if an answer without an error or a change may come from an image that is behind the topic
  */
-record Route(String method, List<String> pattern, Predicate<Call> lasts, Function<Call, Decided<Response>> handler) {
+record Route(
+        String method,
+        List<String> pattern,
+        BiPredicate<Call, Reach> lasts,
+        Function<Call, Decided<Response>> handler) {
 
     /** @param line such as {@code GET /subjects} */
     static Route changing(String line, Function<Call, Decided<Response>> handler) {
         List<String> parts = List.of(line.split(" ?/"));
-        return new Route(parts.getFirst(), parts.subList(1, parts.size()), call -> false, handler);
+        return new Route(parts.getFirst(), parts.subList(1, parts.size()), (call, reach) -> false, handler);
     }
 
     /** A route that only reads. Its handler returns a {@link Response}, or a value for {@link CompactJson}. */
@@ -37,10 +41,10 @@ record Route(String method, List<String> pattern, Predicate<Call> lasts, Functio
     }
 
     Route lasting() {
-        return lastingIf(call -> true);
+        return lastingIf((call, reach) -> true);
     }
 
-    Route lastingIf(Predicate<Call> condition) {
+    Route lastingIf(BiPredicate<Call, Reach> condition) {
         return new Route(method, pattern, condition, handler);
     }
 

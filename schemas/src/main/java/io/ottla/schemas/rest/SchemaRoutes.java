@@ -24,7 +24,7 @@ final class SchemaRoutes {
                 Route.reading("GET /schemas/types", call -> call.parser().types())
                         .lasting(),
                 Route.reading("GET /schemas/ids/{id}", SchemaRoutes::schemaWithId)
-                        .lastingIf(call -> !call.address().flag("fetchMaxId")),
+                        .lastingIf((call, reach) -> !call.address().flag("fetchMaxId")),
                 Route.reading("GET /schemas/ids/{id}/schema", call -> Response.ofText(call.textOf(withId(call))))
                         .lasting(),
                 Route.reading(

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -29,20 +30,22 @@ final class SubjectRoutes {
     private SubjectRoutes() {}
 
     static List<Route> all() {
-        Predicate<Call> isNumbered = call -> call.versionNumber().isPresent();
+        BiPredicate<Call, Reach> isFixed =
+                (call, reach) -> call.versionNumber().isPresent() || reach == Reach.NO_LEADER;
         return List.of(
                 Route.reading("GET /subjects", SubjectRoutes::subjects),
                 Route.reading("POST /subjects/{subject}", SubjectRoutes::lookUp).lasting(),
                 Route.changing("DELETE /subjects/{subject}", SubjectRoutes::deleteSubject),
                 Route.reading("GET " + VERSIONS, SubjectRoutes::versions),
-                Route.changing("POST " + VERSIONS, SubjectRoutes::register),
+                Route.changing("POST " + VERSIONS, SubjectRoutes::register).lastingIf(SubjectRoutes::asksOnlyForId),
                 Route.reading("GET " + VERSION, call -> call.describe(version(call)))
-                        .lastingIf(isNumbered),
+                        .lastingIf(isFixed),
                 Route.reading("GET " + VERSION + "/schema", call -> Response.ofText(call.textOf(version(call))))
-                        .lastingIf(isNumbered),
+                        .lastingIf(isFixed),
                 Route.reading("GET " + VERSION + "/referencedby", SubjectRoutes::referrers),
                 Route.changing("DELETE " + VERSION, SubjectRoutes::deleteVersion),
-                Route.reading("GET /subjects/{subject}/metadata", SubjectRoutes::latestWithMetadata),
+                Route.reading("GET /subjects/{subject}/metadata", SubjectRoutes::latestWithMetadata)
+                        .lastingIf((call, reach) -> reach == Reach.NO_LEADER),
                 Route.reading("POST /compatibility" + VERSIONS, SubjectRoutes::compare),
                 Route.reading("POST /compatibility" + VERSION, SubjectRoutes::compare));
     }
@@ -130,6 +133,14 @@ final class SubjectRoutes {
         answer.remove("subject");
         answer.put("schema", call.textLike(sent, decided.result()));
         return Route.answer(answer, decided.changes());
+    }
+
+    /**
+     * A known schema's id stays right, even if another node has deleted its version. But the registration would then add
+     * a version, so a node that can catch up does so.
+     */
+    private static boolean asksOnlyForId(Call call, Reach reach) {
+        return reach != Reach.WHOLE;
     }
 
     /** Clients send -1 for "no id", and 0 or -1 for "no version". */

@@ -121,7 +121,7 @@ class AddressesTest {
         Request request = Request.of(line.split(" ", 2)[0], line.split(" ", 2)[1], "{\"schema\":\"a\"}");
 
         assertThat(registry.api
-                        .answerWithoutCatchingUp(request, registry.registry(), Rights.ALL)
+                        .answerWithoutCatchingUp(request, registry.registry(), Rights.ALL, Reach.WHOLE)
                         .isPresent())
                 .isEqualTo(answers);
     }

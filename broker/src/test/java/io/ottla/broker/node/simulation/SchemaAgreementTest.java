@@ -67,6 +67,37 @@ class SchemaAgreementTest {
     }
 
     @Test
+    void aNodeThatIsCutOffRegistersAKnownSchemaButNamesNoLatestVersion() {
+        registry.register(1, "a");
+        int lonely = after(registry.leader());
+        registry.subjects(lonely);
+        isolate(lonely);
+
+        assertThat(registry.ask(lonely, registration("a", "a")).body()).contains("\"id\":1,");
+        assertThat(registry.ask(lonely, get("/subjects/a/versions/latest")).body())
+                .contains("50001");
+    }
+
+    @Test
+    void producersOfKnownSchemasStartAtOnceWithoutALeader() {
+        registry.create(1, 1, Map.of("cleanup.policy", "compact"));
+        int other = after(registry.leader());
+        registry.register(other, "a");
+        cluster.host(registry.leader()).kill();
+        cluster.runUntil("the topic has no leader", PATIENCE_MS, () -> registry.leader() < 0);
+        cluster.run(200);
+        long beganMs = cluster.network().nowMs();
+
+        assertThat(registry.ask(other, registration("a", "a")).body()).contains("\"id\":1,");
+        assertThat(registry.ask(other, get("/subjects/a/versions/latest")).body())
+                .contains("\"id\":1,");
+        assertThat(cluster.network().nowMs() - beganMs).isLessThan(1_000);
+        assertThat(registry.ask(other, registration("b", "a")).body()).contains("50001");
+        assertThat(registry.ask(other, get("/subjects/b/versions/latest")).body())
+                .contains("50001");
+    }
+
+    @Test
     void aNodeThatLacksTheNewTopicDeniesNoSubject() {
         int active = cluster.operator().activeController().orElseThrow().id;
         isolate(after(active));
