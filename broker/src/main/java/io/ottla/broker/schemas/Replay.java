@@ -30,6 +30,9 @@ final class Replay {
     private SchemaTopic topic;
     private long nextOffset;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
+    /** Unlike {@link #lastEpoch}, it leaves out the markers with which a promotion aborts transactions. */
+    private int recordEpoch = RecordBatch.NO_LEADER_EPOCH;
+
     private long foundMark = Mark.NONE;
     private boolean isOutrun;
     private boolean hasWarned;
@@ -66,7 +69,7 @@ final class Replay {
     }
 
     Reading readingFrom(Leader leader) {
-        return new Reading(leader, nextOffset, topic, foundMark);
+        return new Reading(leader, nextOffset, topic, LostIds.of(leader.epoch(), recordEpoch, startOffset), foundMark);
     }
 
     void take(ByteBuffer batches, List<FetchResponse.AbortedTransaction> abortedTransactions)
@@ -86,6 +89,7 @@ final class Replay {
                 aborted.removeIf(hasBatch);
             } else if (aborted.stream().noneMatch(hasBatch)) {
                 take(batch);
+                recordEpoch = batch.partitionLeaderEpoch();
             }
             moveTo(batch.nextOffset(), batch.recordCount());
             lastEpoch = batch.partitionLeaderEpoch();

@@ -137,10 +137,10 @@ public final class SchemaService implements Schemas {
     }
 
     private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide) {
-        return check(() -> decide.apply(reading.topic()))
+        return check(() -> decide.apply(reading.basis()))
                 .thenCompose(outcome -> outcome.records().isEmpty()
                         ? CompletableFuture.completedFuture(outcome)
-                        : writer.write(reading.topic(), outcome, decide));
+                        : writer.write(reading, outcome, decide));
     }
 
     private <T> CompletableFuture<T> check(Supplier<T> task) {

@@ -140,7 +140,7 @@ final class TopicReader {
         if (!leader.hasTopic()) {
             replay = null;
             if (reading.leader().hasTopic()) {
-                publish(new Reading(leader, 0, reading.topic().emptied(), Mark.NONE));
+                publish(Reading.withoutTopic(reading.topic().emptied()));
             }
             return false;
         }

@@ -47,7 +47,7 @@ final class TopicWriter {
      *
      * @param decide is asked again if the topic has changed since {@code basis}
      */
-    CompletableFuture<Outcome> write(SchemaTopic basis, Outcome decided, Function<SchemaTopic, Outcome> decide) {
+    CompletableFuture<Outcome> write(Reading basis, Outcome decided, Function<SchemaTopic, Outcome> decide) {
         return thread.submit(waiting -> new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run());
     }
 
@@ -57,14 +57,14 @@ final class TopicWriter {
         private final Deadline deadline;
         private final long mark = Mark.draw(node.random());
 
-        private SchemaTopic basis;
+        private Reading basis;
         private Outcome outcome;
         private long decidingMs;
         private int losses;
         private boolean isAlone;
         private boolean mayHaveArrived;
 
-        Write(SchemaTopic basis, Outcome outcome, Function<SchemaTopic, Outcome> decide, Deadline deadline) {
+        Write(Reading basis, Outcome outcome, Function<SchemaTopic, Outcome> decide, Deadline deadline) {
             this.basis = basis;
             this.outcome = outcome;
             this.decide = decide;
@@ -95,10 +95,10 @@ final class TopicWriter {
             if (reading.foundMark() == mark) {
                 return;
             }
-            if (!reading.topic().equals(basis)) {
+            if (!reading.hasBasisOf(basis)) {
                 long beganMs = node.steadyMs().getAsLong();
-                basis = reading.topic();
-                outcome = decide.apply(basis);
+                basis = reading;
+                outcome = decide.apply(reading.basis());
                 decidingMs = node.steadyMs().getAsLong() - beganMs;
             }
             if (outcome.records().isEmpty()) {

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.LogLines;
+import io.ottla.schemas.image.Change;
+import io.ottla.schemas.image.Mode;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.schemas.topic.TopicRecord;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +54,25 @@ class ReplayTest {
         return replay.readingFrom(Leader.NO_TOPIC).topic().registry().catalog().subjects().keySet().stream()
                 .map(SubjectName::toString)
                 .toList();
+    }
+
+    @Test
+    void aCopiedIdBeyondItsEraIsFollowedByOneGap() throws Exception {
+        Leader promoted = new Leader(new Uuid(1, 1), 1, 2_000_000);
+        replay.take(log(schema(4_999_999, "a").leaderEpoch(1_000_000)), List.of());
+        SchemaTopic basis = replay.readingFrom(promoted).basis();
+        assertThat(basis.registry().lastUsedId(".")).isEqualTo(6_000_000);
+
+        // The first change has no new id.
+        long offset = replay.nextOffset();
+        for (TopicRecord stored :
+                basis.recordsFor(List.of(new Change.SetMode(SubjectName.GLOBAL, Optional.of(Mode.READWRITE))))) {
+            var batch = record(offset++, stored.key(), stored.value().orElseThrow());
+            replay.take(log(batch.leaderEpoch(promoted.epoch())), List.of());
+        }
+
+        assertThat(replay.readingFrom(promoted).basis().registry().lastUsedId("."))
+                .isEqualTo(6_000_000);
     }
 
     @Test

@@ -72,7 +72,8 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
                     0));
         }
         Optional<ApiError> error = validate(resource, after, before, input)
-                .or(() -> resourceIsNew ? Optional.empty() : existence(resource, input));
+                .or(() -> resourceIsNew ? Optional.empty() : existence(resource, input))
+                .or(() -> SchemasTopic.refusalOfSettings(resource, records, input));
         if (error.isPresent()) {
             return new ConfigChange(List.of(), error);
         }

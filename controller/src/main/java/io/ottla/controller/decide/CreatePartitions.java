@@ -71,6 +71,7 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
         Optional<ApiError> error = isMirror || followsSource
                 ? MirrorChanges.refusalOfGrowth(configs, followsSource).or(() -> checkCount(growth, topic))
                 : checkCount(growth, topic);
+        error = followsSource ? error : error.or(() -> SchemasTopic.refusalOfGrowth(topic));
         if (error.isPresent()) {
             return error;
         }

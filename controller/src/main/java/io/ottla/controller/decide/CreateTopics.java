@@ -159,7 +159,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
                     yield new Failed(topic.name(), THROTTLED);
                 }
                 Uuid id = origin.isPresent() ? origin.get().id() : Ids.random(input.random());
-                int leaderEpoch = origin.isPresent() ? origin.get().leaderEpoch() : 0;
+                int leaderEpoch = origin.isPresent()
+                        ? origin.get().leaderEpoch()
+                        : SchemasTopic.begin(topic.name(), input.image(), records);
                 records.addAll(planned.records(topic.name(), id, leaderEpoch, configs.records(), input));
                 yield new Created(topic.name(), id, planned.partitions().size(), replicas, topic.configs());
             }

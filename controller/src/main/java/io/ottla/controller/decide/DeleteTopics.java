@@ -63,6 +63,7 @@ public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteT
                 outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.of(THROTTLED)));
             } else {
                 records.add(new VersionedRecord(new RemoveTopicRecord().topicId(topic.id()), 0));
+                records.addAll(SchemasTopic.noteDeletion(topic, input.image()));
                 outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.empty()));
             }
         }

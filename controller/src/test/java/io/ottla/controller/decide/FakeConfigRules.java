@@ -11,6 +11,7 @@ public final class FakeConfigRules implements ConfigRules {
     private static final Map<String, String> TOPIC_DEFAULTS = Map.of(
             "cleanup.policy", "delete",
             "retention.ms", "604800000",
+            "retention.bytes", "-1",
             "min.insync.replicas", "1",
             "unclean.leader.election.enable", "false");
 

@@ -111,12 +111,12 @@ public record Registration(Registry registry, Parser parser) {
             return new Version(
                     key, same.get().id(), same.get().guid(), same.get().schema(), false, Map.of());
         }
-        if (registry.highestId(context) == Integer.MAX_VALUE) {
+        if (registry.lastUsedId(context) == Integer.MAX_VALUE) {
             throw new Refusal(
                     Reason.NOT_PERMITTED, "The context '" + context + "' has used up its ids. Use another context.");
         }
         return new Version(
-                key, registry.highestId(context) + 1, freeGuid(schema.digest(), schema), schema, false, Map.of());
+                key, registry.lastUsedId(context) + 1, freeGuid(schema.digest(), schema), schema, false, Map.of());
     }
 
     /** Stores the text as it comes, so that it keeps the GUID that it had in the other registry. */

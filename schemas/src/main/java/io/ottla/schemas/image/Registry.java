@@ -12,6 +12,7 @@ import org.pcollections.TreePMap;
  * All schemas and settings at one offset of the topic. Immutable, so any thread may read it.
  *
  * @param highestIds the highest id that each context has ever had
+ * @param idFloor new ids lie above it in each context, since schemas that the topic lacks may have lower ones
  * @param settingsBytes an estimate of the heap of {@code configs} and {@code modes}
  */
 public record Registry(
@@ -19,10 +20,11 @@ public record Registry(
         PMap<SubjectName, Config> configs,
         PMap<SubjectName, Mode> modes,
         PMap<String, Integer> highestIds,
+        int idFloor,
         long settingsBytes) {
 
     public static final Registry EMPTY =
-            new Registry(Catalog.EMPTY, TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0);
+            new Registry(Catalog.EMPTY, TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0, 0);
 
     private static final int SETTING_BYTES = 600;
 
@@ -56,6 +58,15 @@ public record Registry(
         return highestIds.getOrDefault(context, 0);
     }
 
+    /** The id after which the context's next new schema gets its own. */
+    public int lastUsedId(String context) {
+        return Math.max(highestId(context), idFloor);
+    }
+
+    public Registry withIdFloor(int floor) {
+        return new Registry(catalog, configs, modes, highestIds, floor, settingsBytes);
+    }
+
     /** An estimate of its heap. */
     public long bytes() {
         return catalog.bytes() + settingsBytes + (long) SETTING_BYTES * highestIds.size();
@@ -75,6 +86,7 @@ public record Registry(
                         set(configs, set.subject(), set.config()),
                         modes,
                         highestIds,
+                        idFloor,
                         bytesAfter(set.subject(), configs.get(set.subject()), set.config()));
             case Change.SetMode set ->
                 new Registry(
@@ -82,13 +94,14 @@ public record Registry(
                         configs,
                         set(modes, set.subject(), set.mode()),
                         highestIds,
+                        idFloor,
                         bytesAfter(set.subject(), modes.get(set.subject()), set.mode()));
             case Change.ReserveIds reserve -> reserve(reserve.highestIds());
         };
     }
 
     private Registry with(Catalog changed) {
-        return new Registry(changed, configs, modes, highestIds, settingsBytes);
+        return new Registry(changed, configs, modes, highestIds, idFloor, settingsBytes);
     }
 
     private Registry reserve(Map<String, Integer> ids) {
@@ -96,7 +109,7 @@ public record Registry(
         for (Map.Entry<String, Integer> id : ids.entrySet()) {
             highest = highest.plus(id.getKey(), Math.max(id.getValue(), highestId(id.getKey())));
         }
-        return new Registry(catalog, configs, modes, highest, settingsBytes);
+        return new Registry(catalog, configs, modes, highest, idFloor, settingsBytes);
     }
 
     private static <T> PMap<SubjectName, T> set(PMap<SubjectName, T> all, SubjectName subject, Optional<T> value) {

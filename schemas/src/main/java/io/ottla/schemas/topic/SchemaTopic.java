@@ -45,6 +45,19 @@ public final class SchemaTopic {
     }
 
     /**
+     * Returns this topic for a writer that has to leave out ids. Its first change stores the gap.
+     *
+     * @param floor the ids up to this one count as used in each context
+     * @param gap so many ids after each context's highest count as used too
+     */
+    public SchemaTopic withoutIds(int floor, int gap) {
+        Map<String, Integer> used = new TreeMap<>(registry.highestIds());
+        used.replaceAll((context, id) -> (int) Math.min(Integer.MAX_VALUE, (long) id + gap));
+        Registry later = registry.apply(new Change.ReserveIds(used), nextOffset).withIdFloor(floor);
+        return new SchemaTopic(later, spellings, reservedIds, nextOffset);
+    }
+
+    /**
      * Returns the topic with one more record.
      *
      * @param key null if the record has none

@@ -13,6 +13,7 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.Gather;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.decide.SchemasTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.wire.api.ApiKey;
@@ -69,7 +70,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         }
         // An empty cleanup.policy allows the request: nothing else deletes the topic's records then.
         if (partition.settings().log().cleanup() == CleanupPolicy.COMPACT
-                || partition.settings().isReadOnly()) {
+                || partition.settings().isReadOnly()
+                || partition.name().topic().equals(SchemasTopic.NAME)) {
             return DeletedRecords.failed(ErrorCode.POLICY_VIOLATION);
         }
         long offset = upTo == HIGH_WATERMARK ? partition.highWatermark() : upTo;

@@ -8,9 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.controller.decide.AlterClientQuotas;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.schemas.topic.SchemaTopic;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.DeleteRecordsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +101,7 @@ class SchemaOperationsTest {
 
         cluster.operator().configure(SchemaTopic.NAME, "ottla.mirror.state", "promoted");
         cluster.run(500);
-        assertThat(idAt(1, "a")).isOne();
+        assertThat(idAt(1, "a")).isPositive();
     }
 
     @Test
@@ -156,7 +155,7 @@ class SchemaOperationsTest {
     }
 
     @Test
-    void theIdsOfADeletedTopicStayUsed() {
+    void aRunningNodeKeepsTheIdsOfADeletedTopicEvenIfTheControllerDoesNot() {
         start();
         idAt(1, "a");
         registry.subjects(2);
@@ -164,6 +163,7 @@ class SchemaOperationsTest {
         cluster.operator().deleteTopic(SchemaTopic.NAME);
         cluster.runUntil(
                 "the topic is gone", PATIENCE_MS, () -> registry.partition().isEmpty());
+        cluster.operator().unset(ConfigResource.CLUSTER_DEFAULT, "ottla.schemas.deleted.epoch");
         cluster.run(100);
 
         assertThat(idAt(2, "b")).isEqualTo(2);
@@ -175,14 +175,11 @@ class SchemaOperationsTest {
         registry.create(1, 3, Map.of("cleanup.policy", "delete", "retention.ms", "-1"));
         idAt(1, "a");
         registry.subjects(2);
-        var all = new DeleteRecordsRequest.DeleteRecordsPartition().offset(-1);
-        var topic = new DeleteRecordsRequest.DeleteRecordsTopic()
-                .name(SchemaTopic.NAME)
-                .partitions(List.of(all));
 
-        registry.node(registry.leader())
-                .handle(ApiKey.DELETE_RECORDS, 2, new DeleteRecordsRequest().topics(List.of(topic)), done -> {});
-        cluster.run(500);
+        // A leader of an earlier release does this at a client's request.
+        var partition =
+                registry.node(registry.leader()).partition(registry.partition().orElseThrow());
+        partition.log().advanceLogStartOffset(partition.highWatermark());
         assertThat(idAt(1, "b")).isEqualTo(2);
         cluster.host(3).kill();
 
