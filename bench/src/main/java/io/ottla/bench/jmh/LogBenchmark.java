@@ -117,7 +117,7 @@ public class LogBenchmark {
     private void sweep(int every) {
         if (++appends % every == 0) {
             appended.updateHighWatermark(appended.logEndOffset());
-            appended.applyRetention(NOW_MS);
+            appended.retention().apply(NOW_MS);
             deletions.takeAll().forEach(deletion -> deletion.run(disk));
         }
     }

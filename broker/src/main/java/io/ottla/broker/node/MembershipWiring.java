@@ -143,13 +143,14 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
 
     private Introduction introduction(PartitionService partitions) {
         return new Introduction(
-                node.id(),
-                partitions.views().current().incarnationId(),
-                network.endpointsToRegister(),
-                FeaturePolicy.CURRENT.ofBroker(),
-                settings.node().rack(),
-                registered.ids(),
-                partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch());
+                        node.id(),
+                        partitions.views().current().incarnationId(),
+                        network.endpointsToRegister(),
+                        FeaturePolicy.CURRENT.ofBroker(),
+                        settings.node().rack(),
+                        registered.ids(),
+                        partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch())
+                .withDefaultsOf(partitions.views().current().fileConfigs());
     }
 
     void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {

@@ -14,6 +14,7 @@ import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.Ids;
@@ -104,7 +105,8 @@ final class PartitionWiring implements BrokerPart, ImageListener {
 
     @Override
     public List<Sign> signs() {
-        List<Sign> signs = new ArrayList<>();
+        List<Sign> signs =
+                new ArrayList<>(Signs.ofDefaults(service().views().current().defaults()));
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

@@ -102,7 +102,7 @@ final class LeaderWithBucket implements Pool {
     /** Deletes the local segments that are uploaded. */
     void freeDisk() {
         set("local.retention.bytes", 1);
-        log().applyRetention(broker.nowMs());
+        log().retention().apply(broker.nowMs());
     }
 
     /** Lets five seconds pass. */

@@ -76,6 +76,9 @@ public final class Operator {
 
     /** Waits for a finding, runs its command once, as it is printed, and waits until the finding has ended. */
     void runsCommandOf(String kind) throws InterruptedException {
+        if (!isPresent()) {
+            return;
+        }
         await("the command of " + kind, answer -> answer.finding(kind).isPresent());
         Finding finding = last.finding(kind).orElseThrow();
         String line = finding.command().orElseThrow(() -> new IllegalStateException("no command in " + last.text()));

@@ -239,6 +239,18 @@ public final class BrokerConfigs {
                 .orElse(ConfigSource.DEFAULT);
     }
 
+    /** The broker keys that set the default of any topic key, sorted. */
+    static List<String> keysOfTopicDefaults() {
+        List<String> keys = new ArrayList<>();
+        for (List<Synonym> synonyms : TOPIC_SYNONYMS.values()) {
+            for (Synonym synonym : synonyms) {
+                keys.add(synonym.name());
+            }
+        }
+        Collections.sort(keys);
+        return keys;
+    }
+
     /** The first of the broker keys that set the default of a topic key. */
     static Optional<String> brokerKeyOfTopic(String name) {
         return Optional.ofNullable(TOPIC_SYNONYMS.get(name))

@@ -320,7 +320,7 @@ final class MetadataLog implements AutoCloseable {
     /** Moves the log's start to {@code offset} and deletes the segments before it. */
     void startAt(long offset, long nowMs) {
         if (log.advanceLogStartOffset(offset)) {
-            log.applyRetention(nowMs);
+            log.retention().apply(nowMs);
             isRollDue = log.segmentCount() == 1;
         }
     }

@@ -13,36 +13,93 @@ import org.slf4j.LoggerFactory;
  * Deletes the oldest segments of a log. A tiered log deletes only those that are uploaded or lie before its start, and
  * keeps its start. Made for one round, on the log's thread.
  */
-record LogRetention(LogState log, LogAppender appender, LogFlusher flusher, LogTruncation truncation) {
+public final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
-    /** Returns the number of deleted segments. Batches that wait for a slow disk stay staged, even after a shortage. */
-    int run(LogGuard guard, long nowMs) {
+    private final PartitionLog owner;
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogAppender appender;
+    private final LogFlusher flusher;
+    private final LogTruncation truncation;
+
+    /** The choice of the segments that a log without a bucket deletes. */
+    private interface Choice {
+        int count() throws IOException;
+    }
+
+    LogRetention(
+            PartitionLog owner,
+            LogState log,
+            LogGuard guard,
+            LogAppender appender,
+            LogFlusher flusher,
+            LogTruncation truncation) {
+        this.owner = owner;
+        this.log = log;
+        this.guard = guard;
+        this.appender = appender;
+        this.flusher = flusher;
+        this.truncation = truncation;
+    }
+
+    /**
+     * Deletes what {@code retention.ms}, {@code retention.bytes} and the log's start allow. Starts a new segment if all
+     * segments have to be deleted. Returns the number of deleted segments.
+     */
+    public int apply(long nowMs) {
+        return run(() -> expired(nowMs), nowMs);
+    }
+
+    /** Like {@link #apply}, but leaves the log's start where it is. A follower gives up only what its leader has. */
+    public int applyAsFollower(long nowMs) {
+        return run(this::countBeforeStart, nowMs);
+    }
+
+    /** True if a closed segment lies wholly before the log's start. */
+    public boolean hasSegmentBeforeStart() {
+        return log.segments.floor(log.logStartOffset) > 0;
+    }
+
+    /** Batches that wait for a slow disk stay staged, even after a shortage. */
+    private int run(Choice choice, long nowMs) {
+        owner.cuts().expire(nowMs);
+        if (owner.compactor().isRunning()) {
+            // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
+            // compaction, retention is applied again.
+            return 0;
+        }
+        owner.forgetReads();
         String doing = "deleting old segments of";
         if (appender.writer().background() != null) {
-            return guard.runRepeatable(doing, () -> apply(nowMs));
+            return guard.runRepeatable(doing, () -> delete(choice, nowMs));
         }
         return guard.runOrTakeBack(doing, () -> {
             appender.write();
-            return apply(nowMs);
+            return delete(choice, nowMs);
         });
     }
 
-    private int apply(long nowMs) throws IOException {
+    private int delete(Choice choice, long nowMs) throws IOException {
         TierConfig tier = log.config.tier();
         boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
-        return usesBucket ? freeDisk(nowMs) : deleteRecords(nowMs);
+        return usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
     }
 
-    private int deleteRecords(long nowMs) throws IOException {
+    private int countBeforeStart() {
+        boolean isAllBefore =
+                log.logStartOffset >= log.logEndOffset && log.segments.active().sizeBytes() > 0;
+        return isAllBefore ? log.segments.count() : Math.max(0, log.segments.floor(log.logStartOffset));
+    }
+
+    private int expired(long nowMs) throws IOException {
         Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
         int count = count(log, retention, nowMs);
-        if (count > 0 && log.health.isRepairable()) {
-            count = confirmed(count, retention, nowMs);
-        }
-        if (count == log.segments.count() && !appender.rollAtEnd(nowMs)) {
-            count--;
-        }
+        return count > 0 && log.health.isRepairable() ? confirmed(count, retention, nowMs) : count;
+    }
+
+    private int deleteRecords(int wanted, long nowMs) throws IOException {
+        int count = wanted == log.segments.count() && !appender.rollAtEnd(nowMs) ? wanted - 1 : wanted;
         if (count > 0) {
             truncation.startAt(log.segments.get(count).baseOffset());
             truncation.deleteFirst(count, nowMs);

@@ -357,19 +357,13 @@ public final class PartitionLog {
         return true;
     }
 
-    /**
-     * Deletes the oldest segments, as {@code retention.ms}, {@code retention.bytes} and the log's start allow. Starts a
-     * new segment if all segments have to be deleted. Returns the number of deleted segments.
-     */
-    public int applyRetention(long nowMs) {
-        cuts().expire(nowMs);
-        if (compactor.isRunning()) {
-            // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
-            // compaction, this method is called again.
-            return 0;
-        }
+    void forgetReads() {
         reader.forget();
-        return new LogRetention(log, appender, flusher, truncation).run(guard, nowMs);
+    }
+
+    /** Deletes the oldest segments. */
+    public LogRetention retention() {
+        return new LogRetention(this, log, guard, appender, flusher, truncation);
     }
 
     /**

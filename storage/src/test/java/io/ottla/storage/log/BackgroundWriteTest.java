@@ -220,7 +220,7 @@ class BackgroundWriteTest {
         writer.stageTransaction();
         writer.begin();
 
-        assertThat(log.applyRetention(writer.bed.nowMs + 30 * 86_400_000L)).isPositive();
+        assertThat(log.retention().apply(writer.bed.nowMs + 30 * 86_400_000L)).isPositive();
 
         assertThat(log.logEndOffset()).isEqualTo(end);
         writer.drain();

@@ -53,7 +53,7 @@ class ClockSetBackTest {
         bed.append("a");
         bed.log.roll(bed.nowMs);
         bed.log.updateHighWatermark(1);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isEqualTo(1);
+        assertThat(bed.log.retention().apply(bed.nowMs)).isEqualTo(1);
         assertThat(bed.deletions.takeDue(bed.nowMs)).isEmpty();
         bed.nowMs -= HOUR_MS;
         assertThat(bed.deletions.takeDue(bed.nowMs)).isEmpty();

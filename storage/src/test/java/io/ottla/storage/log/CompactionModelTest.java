@@ -175,7 +175,7 @@ class CompactionModelTest {
 
     private void applyRetention() {
         bed.log.updateHighWatermark(modelEnd);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         bed.deleteDue();
         modelStart = bed.log.logStartOffset();
         model.headMap(modelStart, false).clear();

@@ -29,11 +29,11 @@ class DoubtedClockTest {
         closeSegment("b", "1");
         jumpAhead();
 
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         assertThat(bed.log.logStartOffset()).isEqualTo(1);
 
         bed.latestExpiryMs.set(bed.nowMs);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         assertThat(bed.log.logStartOffset()).isEqualTo(2);
     }
 

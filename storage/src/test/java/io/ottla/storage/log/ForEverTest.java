@@ -49,7 +49,7 @@ class ForEverTest {
         bed.append("a");
         bed.log.roll(bed.nowMs);
         bed.log.updateHighWatermark(1);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isEqualTo(1);
+        assertThat(bed.log.retention().apply(bed.nowMs)).isEqualTo(1);
         assertThat(bed.deletions.takeDue(Long.MAX_VALUE - 1)).isEmpty();
     }
 }

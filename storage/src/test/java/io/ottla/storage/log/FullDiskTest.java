@@ -121,7 +121,7 @@ class FullDiskTest {
         bed.log.updateHighWatermark(2);
         bed.nowMs += 1_000;
         refuse((operation, path) -> operation == Operation.CREATE);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isEqualTo(1);
+        assertThat(bed.log.retention().apply(bed.nowMs)).isEqualTo(1);
         assertThat(bed.readAll(1)).containsOnlyKeys(1L);
     }
 
@@ -134,7 +134,7 @@ class FullDiskTest {
         bed.log.updateHighWatermark(2);
         bed.nowMs += 1_000;
         leaveRoomFor(0);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isEqualTo(1);
+        assertThat(bed.log.retention().apply(bed.nowMs)).isEqualTo(1);
         assertThat(bed.names()).noneMatch(name -> name.startsWith("00000000000000000000.log"));
         assertThat(bed.simulatedDisk().space(bed.folder).usableBytes()).isPositive();
     }

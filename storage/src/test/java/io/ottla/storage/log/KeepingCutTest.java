@@ -200,7 +200,7 @@ class KeepingCutTest {
     }
 
     private boolean hasFilesAfterRetention() {
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         bed.deleteDue();
         return bed.names().stream().anyMatch(name -> name.contains(".cut-"));
     }

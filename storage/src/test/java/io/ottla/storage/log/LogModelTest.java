@@ -135,7 +135,7 @@ class LogModelTest {
 
     private void retention() {
         bed.log.updateHighWatermark(modelEnd - random.nextInt(10));
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         bed.deleteDue();
         assertThat(bed.log.logStartOffset()).isBetween(modelStart, Math.max(modelStart, bed.log.highWatermark()));
         modelStart = bed.log.logStartOffset();

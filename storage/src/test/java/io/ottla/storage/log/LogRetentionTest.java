@@ -14,10 +14,10 @@ class LogRetentionTest {
         bed.with("retention.ms", 10_000).open();
         fill(10);
         bed.log.updateHighWatermark(10);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isZero();
+        assertThat(bed.log.retention().apply(bed.nowMs)).isZero();
         bed.nowMs += 10_001;
         bed.append("new");
-        int deleted = bed.log.applyRetention(bed.nowMs);
+        int deleted = bed.log.retention().apply(bed.nowMs);
         assertThat(deleted).isPositive();
         assertThat(bed.log.logStartOffset()).isPositive().isLessThanOrEqualTo(10);
         assertThat(bed.readAll(bed.log.logStartOffset())).containsEntry(10L, "new");
@@ -30,7 +30,7 @@ class LogRetentionTest {
         fill(5);
         bed.log.updateHighWatermark(5);
         bed.nowMs += 10_001;
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         assertThat(bed.log.logStartOffset()).isEqualTo(5);
         assertThat(bed.log.segmentCount()).isEqualTo(1);
         assertThat(bed.append("next")).isEqualTo(5);
@@ -44,7 +44,7 @@ class LogRetentionTest {
         bed.with("retention.bytes", 0).open();
         fill(10);
         bed.log.updateHighWatermark(10);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         assertThat(bed.names()).contains("00000000000000000000.log.deleted");
         bed.nowMs += 999;
         bed.deleteDue();
@@ -60,7 +60,7 @@ class LogRetentionTest {
         bed.with("retention.bytes", 0).open();
         fill(10);
         bed.log.updateHighWatermark(1);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isZero();
+        assertThat(bed.log.retention().apply(bed.nowMs)).isZero();
     }
 
     @Test
@@ -72,9 +72,9 @@ class LogRetentionTest {
         fill(10);
         bed.nowMs += 100_000;
         bed.log.updateHighWatermark(10);
-        assertThat(bed.log.applyRetention(bed.nowMs)).isZero();
+        assertThat(bed.log.retention().apply(bed.nowMs)).isZero();
         assertThat(bed.log.advanceLogStartOffset(9)).isTrue();
-        assertThat(bed.log.applyRetention(bed.nowMs)).isPositive();
+        assertThat(bed.log.retention().apply(bed.nowMs)).isPositive();
         assertThat(bed.readAll(9)).hasSize(1);
     }
 
@@ -99,8 +99,8 @@ class LogRetentionTest {
         bed.append("a");
         bed.nowMs = now;
         bed.log.updateHighWatermark(1);
-        assertThat(bed.log.applyRetention(now + 10_000)).isZero();
-        assertThat(bed.log.applyRetention(now + 10_001)).isEqualTo(1);
+        assertThat(bed.log.retention().apply(now + 10_000)).isZero();
+        assertThat(bed.log.retention().apply(now + 10_001)).isEqualTo(1);
     }
 
     private void fill(int count) {

@@ -113,7 +113,7 @@ class ReadTest {
         }
         LogSlice slice = (LogSlice) bed.log.read(0, 1000, AtLeast.ONE_BATCH, 10);
         bed.log.updateHighWatermark(10);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         bed.deleteDue();
         assertThat(bed.log.logStartOffset()).isEqualTo(10);
         assertThat(bed.names()).noneMatch(name -> name.startsWith("00000000000000000000."));

@@ -51,7 +51,7 @@ class SegmentBudgetTest {
         flood("segment.ms", 1);
         bed.log.updateHighWatermark(RECORDS);
         bed.log.advanceLogStartOffset(RECORDS - 1);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
         assertThat(bed.budget.usedBytes()).isZero();
 
         bed.nowMs += 2;

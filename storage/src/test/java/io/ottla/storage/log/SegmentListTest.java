@@ -77,7 +77,7 @@ class SegmentListTest {
             switch (removal) {
                 case RETENTION -> {
                     bed.log.advanceLogStartOffset(2);
-                    bed.log.applyRetention(bed.nowMs);
+                    bed.log.retention().apply(bed.nowMs);
                 }
                 case COMPACTION -> bed.compact();
                 case TRUNCATION -> bed.log.truncateTo(1, bed.nowMs);

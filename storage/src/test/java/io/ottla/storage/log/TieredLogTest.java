@@ -61,7 +61,7 @@ class TieredLogTest {
 
     private void freeDiskUpTo(long tieredOffset) {
         bed.log.tier().setTieredOffset(tieredOffset);
-        bed.log.applyRetention(bed.nowMs);
+        bed.log.retention().apply(bed.nowMs);
     }
 
     private void startAfterKill() {
@@ -223,9 +223,9 @@ class TieredLogTest {
     @Test
     void anIdleSegmentIsClosedAfterSegmentMs() {
         bed.log.configure(bed.with("segment.ms", 1000).config());
-        bed.log.applyRetention(bed.nowMs + 1000);
+        bed.log.retention().apply(bed.nowMs + 1000);
         assertThat(bed.log.tier().closedFrom(4)).isEmpty();
-        bed.log.applyRetention(bed.nowMs + 1001);
+        bed.log.retention().apply(bed.nowMs + 1001);
         assertThat(bed.log.tier().closedFrom(4)).hasSize(1);
     }
 

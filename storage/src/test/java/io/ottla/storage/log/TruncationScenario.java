@@ -132,7 +132,7 @@ final class TruncationScenario extends CrashScenario {
         }
         // If a crash interrupts retention, the log may start at any offset up to its present end.
         startMax = Math.max(startMax, log.logEndOffset());
-        log.applyRetention(nowMs);
+        log.retention().apply(nowMs);
         forgetBelow(log.logStartOffset());
     }
 

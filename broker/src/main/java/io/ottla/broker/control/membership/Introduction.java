@@ -1,5 +1,7 @@
 package io.ottla.broker.control.membership;
 
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.DefaultsFeature;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.FeatureRange;
@@ -36,8 +38,17 @@ public record Introduction(
 
     /** The same facts, and the wish to be fenced after a short silence. */
     public Introduction withShortSession() {
+        return with(BrokerRegistration.SHORT_SESSION_FEATURE);
+    }
+
+    /** The same facts, and the defaults for topics in the broker's file. */
+    public Introduction withDefaultsOf(BrokerConfigs file) {
+        return with(DefaultsFeature.nameFor(file));
+    }
+
+    private Introduction with(String feature) {
         SortedMap<String, FeatureRange> more = new TreeMap<>(features);
-        more.put(BrokerRegistration.SHORT_SESSION_FEATURE, new FeatureRange((short) 0, (short) 1));
+        more.put(feature, new FeatureRange((short) 0, (short) 1));
         return new Introduction(brokerId, incarnationId, listeners, more, rack, logDirs, previousEpoch);
     }
 

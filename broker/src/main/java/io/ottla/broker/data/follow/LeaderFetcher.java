@@ -233,7 +233,11 @@ final class LeaderFetcher {
             settleAfterWrite(one, turn);
             return;
         }
+        long startOffset = one.partition().log().logStartOffset();
         Optional<String> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
+        if (one.partition().log().logStartOffset() > startOffset) {
+            deleteBeforeStart(one, turn);
+        }
         // Consumers on this broker may wait for the new high watermark or log start.
         table.waits().changed(one.partition().name(), turn);
         if (!isCurrent(one)) {
@@ -248,6 +252,16 @@ final class LeaderFetcher {
             one.succeeded();
             askAgain(one, one.copiedBytes(), turn.nowMs(), turn);
         }
+    }
+
+    /** Frees the disk as soon as the leader has, and not only at this broker's next check of the retention. */
+    private void deleteBeforeStart(CopiedPartition one, ShardTurn turn) {
+        Partition partition = one.partition();
+        turn.timers().at(turn.nowMs(), nowMs -> {
+            if (isCurrent(one) && partition.log().retention().hasSegmentBeforeStart()) {
+                table.failures().guarded(partition, turn, () -> table.applyRetention(partition, turn));
+            }
+        });
     }
 
     /** Names a partition in the next request, or after a pause if it is behind and throttled. */

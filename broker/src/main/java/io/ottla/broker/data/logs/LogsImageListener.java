@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.DirectoryIds;
@@ -25,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows the cluster's metadata image, and opens, deletes and configures this broker's partitions accordingly.
@@ -35,6 +38,8 @@ import java.util.function.Supplier;
  * requests for it can wait in the shard's table.
  */
 public final class LogsImageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(LogsImageListener.class);
+
     private final ClusterViews views;
     private final Partitions partitions;
     private final LogFolderOwner logs;
@@ -79,6 +84,7 @@ public final class LogsImageListener {
      */
     CompletableFuture<Void> start(ClusterImage image, TopicsImage beforeStop, Supplier<Set<Uuid>> deletedTopics) {
         ClusterView view = views.current().follow(image, ImageDelta.ofAll(image));
+        logDifferences(views.current(), view);
         views.publish(view);
         return CompletableFuture.runAsync(
                 () -> {
@@ -97,6 +103,7 @@ public final class LogsImageListener {
         ClusterView after = before.follow(image, delta);
         boolean wasReplaced = views.isReplaced();
         views.publish(after);
+        logDifferences(before, after);
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
             if (change instanceof ImageDelta.Changed changed) {
                 leadAtOnce(changed, after);
@@ -107,9 +114,19 @@ public final class LogsImageListener {
         if (!delta.isEmpty()) {
             worker.execute(() -> apply(after, delta));
         }
-        if ((after.isStopping() && !before.isStopping()) || views.isReplaced() != wasReplaced) {
-            // This also concerns replicas that were out of sync already. Their partitions are not part of the change.
+        if ((after.isStopping() && !before.isStopping())
+                || views.isReplaced() != wasReplaced
+                || !after.defaults().replaced().equals(before.defaults().replaced())) {
+            // This also concerns replicas whose partitions are not part of the change.
             worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
+        }
+    }
+
+    private static void logDifferences(ClusterView before, ClusterView after) {
+        for (SharedDefaults.Difference difference : after.defaults().differences()) {
+            if (!before.defaults().differences().contains(difference)) {
+                LOG.warn("This broker has its own default for topics: {}", difference.text());
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -25,6 +26,7 @@ import org.pcollections.PMap;
  * @param nodeId this broker
  * @param incarnationId a random id for this start of the broker
  * @param fileConfigs this broker's configuration file, without the dynamic configurations in the image
+ * @param defaults this broker's defaults for topics, compared with those of the other brokers
  * @param ofTopics the settings of topics with configurations of their own
  * @param byDefault the settings of all other topics
  * @param producers the settings for the state of producers
@@ -34,6 +36,7 @@ public record ClusterView(
         Uuid incarnationId,
         BrokerConfigs fileConfigs,
         ClusterImage image,
+        SharedDefaults defaults,
         PMap<String, TopicSettings> ofTopics,
         TopicSettings byDefault,
         ProducerSettings producers) {
@@ -48,6 +51,7 @@ public record ClusterView(
                 incarnationId,
                 fileConfigs,
                 image,
+                SharedDefaults.SAME,
                 HashTreePMap.empty(),
                 TopicSettings.of(fileConfigs.topicValues(Map.of())),
                 with(producers, fileConfigs));
@@ -60,16 +64,35 @@ public record ClusterView(
     /** The view that follows this one after a change of the image. */
     public ClusterView follow(ClusterImage changed, ImageDelta delta) {
         BrokerConfigs configs = configs(changed);
-        if (brokerChanges(delta)) {
-            return recomputed(changed, configs);
+        SharedDefaults shared =
+                mayChangeDefaults(changed, delta) ? SharedDefaults.of(nodeId, configs, changed) : defaults;
+        if (brokerChanges(delta) || !shared.equals(defaults)) {
+            return recomputed(changed, configs, shared);
         }
         PMap<String, TopicSettings> settings = ofTopics;
         for (ConfigResource resource : delta.configs()) {
             if (resource.type() == ConfigResource.Type.TOPIC) {
-                settings = with(settings, resource.name(), changed, configs);
+                settings = with(settings, resource.name(), changed, configs, defaults);
             }
         }
-        return new ClusterView(nodeId, incarnationId, fileConfigs, changed, settings, byDefault, producers);
+        return new ClusterView(nodeId, incarnationId, fileConfigs, changed, defaults, settings, byDefault, producers);
+    }
+
+    /** True if a broker has registered or was removed, or if the configuration of any broker has changed. */
+    private boolean mayChangeDefaults(ClusterImage changed, ImageDelta delta) {
+        for (int id : delta.brokers()) {
+            BrokerRegistration before = image.nodes().broker(id);
+            BrokerRegistration after = changed.nodes().broker(id);
+            if (before == null || after == null || before.epoch() != after.epoch()) {
+                return true;
+            }
+        }
+        for (ConfigResource resource : delta.configs()) {
+            if (resource.type() == ConfigResource.Type.BROKER) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -80,11 +103,11 @@ public record ClusterView(
         return delta.configuresBroker(nodeId);
     }
 
-    private ClusterView recomputed(ClusterImage changed, BrokerConfigs configs) {
+    private ClusterView recomputed(ClusterImage changed, BrokerConfigs configs, SharedDefaults shared) {
         PMap<String, TopicSettings> settings = HashTreePMap.empty();
         for (ConfigResource resource : changed.configs().byResource().keySet()) {
             if (resource.type() == ConfigResource.Type.TOPIC) {
-                settings = with(settings, resource.name(), changed, configs);
+                settings = with(settings, resource.name(), changed, configs, shared);
             }
         }
         return new ClusterView(
@@ -92,8 +115,9 @@ public record ClusterView(
                 incarnationId,
                 fileConfigs,
                 changed,
+                shared,
                 settings,
-                TopicSettings.of(configs.topicValues(Map.of())),
+                TopicSettings.of(configs.topicValues(shared.replaced())),
                 with(producers, configs));
     }
 
@@ -153,14 +177,18 @@ public record ClusterView(
     }
 
     private static PMap<String, TopicSettings> with(
-            PMap<String, TopicSettings> settings, String topic, ClusterImage image, BrokerConfigs configs) {
+            PMap<String, TopicSettings> settings,
+            String topic,
+            ClusterImage image,
+            BrokerConfigs configs,
+            SharedDefaults shared) {
         Map<String, String> overrides = image.configs().ofTopic(topic);
         if (overrides.containsKey(TIERED) && !InternalTopics.mayBeTiered(topic)) {
             overrides = HashTreePMap.from(overrides).minus(TIERED);
         }
         return overrides.isEmpty()
                 ? settings.minus(topic)
-                : settings.plus(topic, TopicSettings.of(configs.topicValues(overrides)));
+                : settings.plus(topic, TopicSettings.of(configs.topicValues(shared.under(overrides))));
     }
 
     /**

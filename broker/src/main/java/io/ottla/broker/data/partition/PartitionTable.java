@@ -7,6 +7,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogEnvironment;
+import io.ottla.storage.log.LogRetention;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.producer.Verification;
@@ -464,9 +465,9 @@ public final class PartitionTable {
         return awaitedFlushes.isPostponed(partition) || flushes.isPostponed(partition);
     }
 
-    /** Deletes the segments that a log need not keep. */
+    /** Deletes the segments that a log need not keep. Only its leader moves the start of a log. */
     public void applyRetention(Partition partition, ShardTurn turn) {
-        // PartitionLog.applyRetention also writes the staged batches. But if they cannot be written, for example to a
+        // LogRetention also writes the staged batches. But if they cannot be written, for example to a
         // full disk, only the partition sends an error to their producers.
         if (!partition.log().writes().isUnderWay()) {
             writes.write(partition, turn);
@@ -474,8 +475,11 @@ public final class PartitionTable {
         flushIfDue(partition, turn);
         try {
             int segments = partition.log().segmentCount();
-            if (partition.log().applyRetention(turn.nowMs()) > 0
-                    || partition.log().segmentCount() > segments) {
+            LogRetention retention = partition.log().retention();
+            int deleted = partition.leadership().leads()
+                    ? retention.apply(turn.nowMs())
+                    : retention.applyAsFollower(turn.nowMs());
+            if (deleted > 0 || partition.log().segmentCount() > segments) {
                 touch(partition, turn);
             }
         } catch (Shortage shortage) {

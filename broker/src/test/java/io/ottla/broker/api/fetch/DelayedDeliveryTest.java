@@ -134,9 +134,9 @@ class DelayedDeliveryTest {
         requests.appendAll("t", 0, "a", "b");
         PartitionLog log = broker.partition("t", 0).log();
         broker.advance(keptMs);
-        assertThat(log.applyRetention(broker.nowMs())).isZero();
+        assertThat(log.retention().apply(broker.nowMs())).isZero();
         broker.advance(100);
-        assertThat(log.applyRetention(broker.nowMs())).isPositive();
+        assertThat(log.retention().apply(broker.nowMs())).isPositive();
     }
 
     @Test

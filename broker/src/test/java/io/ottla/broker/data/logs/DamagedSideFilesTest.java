@@ -31,7 +31,7 @@ class DamagedSideFilesTest {
 
     private long logStartOffsetAt(long timeMs) {
         replica.broker.advance(timeMs - replica.broker.nowMs());
-        replica.log().applyRetention(timeMs);
+        replica.log().retention().apply(timeMs);
         return replica.log().logStartOffset();
     }
 

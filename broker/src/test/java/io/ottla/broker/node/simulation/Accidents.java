@@ -55,6 +55,7 @@ final class Accidents {
         ONE_NEVER_RETURNS(1),
         ONE_SURVIVOR(1),
         LONG_ABSENCE(2),
+        WRONG_DEFAULT(1),
         SERIES(4);
 
         private final int weight;
@@ -104,6 +105,7 @@ final class Accidents {
             case ONE_NEVER_RETURNS -> loseOne();
             case ONE_SURVIVOR -> loseTwo();
             case LONG_ABSENCE -> stayAway();
+            case WRONG_DEFAULT -> mistype();
             case SERIES -> series();
         };
         cluster.runUntil(
@@ -282,6 +284,11 @@ final class Accidents {
     private int stayAway() {
         LongAbsence.strike(cluster, victim);
         return AFTER_LOSS_MS;
+    }
+
+    private int mistype() {
+        WrongDefaults.accident(cluster, victim);
+        return AFTER_KILL_MS;
     }
 
     private int loseTwo() {

@@ -57,6 +57,7 @@ final class ClusterFaults {
         onNode(1, "slow metadata", node -> node.threads().slowMetadata(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "a set clock", node -> node.setClockBack(random.nextInt(-CLOCK_MAX_MS, CLOCK_MAX_MS)));
         add(1, HostClock.fault(cluster));
+        add(1, WrongDefaults.fault(cluster));
     }
 
     private void addPowerFailures() {

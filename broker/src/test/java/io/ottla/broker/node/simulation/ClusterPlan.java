@@ -112,7 +112,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         return metadataDir().resolve("__cluster_metadata-0");
     }
 
-    Settings settings(int id) {
+    /** @param added a line that overrides all others, or nothing */
+    Settings settings(int id, String added) {
         String clients = "listeners=PLAINTEXT://" + HOST + id + ":" + BROKER_PORT;
         String text = String.join(
                 "\n",
@@ -140,14 +141,16 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
                 "transaction.state.log.num.partitions=1",
                 "share.coordinator.state.topic.num.partitions=2",
                 "group.share.min.record.lock.duration.ms=1000",
-                pace.settings + more.apply(id));
+                pace.settings + more.apply(id),
+                added);
         return READ.computeIfAbsent(text, ClusterPlan::read);
     }
 
     private static Settings read(String text) {
         return Settings.builder(text.lines()
+                        .filter(line -> !line.isEmpty())
                         .map(line -> line.split("=", 2))
-                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (earlier, later) -> later)))
                 .build();
     }
 

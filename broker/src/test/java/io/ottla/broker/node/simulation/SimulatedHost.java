@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class SimulatedHost {
     /** The process that a power failure has ended. Its peers learn of that when the computer is back. */
     private Optional<SimulatedProcess> vanished = Optional.empty();
 
+    private String addedSettings = "";
     private boolean isGone;
     private Runnable afterPowerFailure = () -> {};
 
@@ -46,6 +48,16 @@ final class SimulatedHost {
     /** Runs the command that has founded the cluster. It leaves out folders that are formatted. */
     void format() {
         cluster.plan().format(id, disk, cluster.random(), cluster.network().nowMs());
+    }
+
+    /** Gives the next starts a line that overrides the plan, in place of an earlier one. */
+    void addToSettings(String line) {
+        cluster.log().trace("node " + id + " gets the setting '" + line + "'");
+        addedSettings = line;
+    }
+
+    Settings settings() {
+        return cluster.plan().settings(id, addedSettings);
     }
 
     SimulatedDisk disk() {

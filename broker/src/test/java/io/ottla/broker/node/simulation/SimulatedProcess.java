@@ -63,7 +63,7 @@ final class SimulatedProcess implements Machine {
         this.disk = host.disk();
         this.random = new SplittableRandom(cluster.random().nextLong());
         this.threads = new ProcessThreads(this, cluster.plan(), 1 + id % 2);
-        this.node = new InspectedNode(cluster.plan().settings(id), this, cause -> fatal = cause);
+        this.node = new InspectedNode(host.settings(), this, cause -> fatal = cause);
         threads.main.begin(() -> started = node.start());
         wake();
     }

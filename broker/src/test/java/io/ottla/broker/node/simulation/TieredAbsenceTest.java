@@ -44,7 +44,7 @@ class TieredAbsenceTest {
         partition.create(List.of(3));
         partition.fill(7);
         partition.configure("retention.bytes", "1");
-        partition.onLeader(log -> log.applyRetention(partition.nowMs()));
+        partition.onLeader(log -> log.retention().apply(partition.nowMs()));
         partition.cluster.host(3).kill();
         partition.cluster.run(5_000);
         partition.configure("retention.bytes", "-1");

@@ -80,7 +80,7 @@ public final class RemoteSide implements Pool {
                         - log.tier().closedFrom(0).stream()
                                 .mapToLong(ClosedSegment::sizeBytes)
                                 .sum()));
-        log.applyRetention(broker.nowMs());
+        log.retention().apply(broker.nowMs());
         assertThat(log.tier().hasRemotePart()).isTrue();
     }
 

@@ -35,6 +35,7 @@ record SignRules(int brokerId, Sign sign) {
             case RECORDS_CUT_OFF -> cutOff();
             case MEMORY -> memory();
             case CLOCK -> clock();
+            case DEFAULT_DIFFERS -> otherDefault();
             case TRANSACTION_HANGS -> hangingTransaction();
             case TRANSACTION_ABORTED -> abortedTransaction();
             case TIER_GAP -> gap();
@@ -119,6 +120,22 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.CLOCK_WRONG, "The clock of " + broker() + " is in doubt")
                 .because(said(sign.detail()))
                 .remedy("Compare 'date -u' on all brokers, and correct the wrong clock. No restart is needed.");
+    }
+
+    private Finding otherDefault() {
+        String key = sign.detail().split(" ", 2)[0];
+        Finding finding = of(Kind.DEFAULT_DIFFERS, "Broker " + brokerId + " has its own default for " + key)
+                .because(said(sign.detail()) + " Topics behave differently with each leader.");
+        return sign.amount() == 0
+                ? finding.remedy("Give all brokers the same value in their settings, and restart the changed ones.")
+                : finding.remedy(
+                        "Delete the value that was set for this broker alone:",
+                        "configs",
+                        "--alter",
+                        "--broker=" + brokerId,
+                        "--delete-config",
+                        key,
+                        CONNECTION);
     }
 
     private Finding hangingTransaction() {

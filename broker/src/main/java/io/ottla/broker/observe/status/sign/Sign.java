@@ -40,6 +40,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         MEMORY,
         /** The detail is the reason for the doubt. */
         CLOCK,
+        /** The detail describes a default for topics, and begins with its key. The amount is 1 if it is dynamic. */
+        DEFAULT_DIFFERS,
         /** The amount is the id of the other broker. The detail has its address, and what to check. */
         UNREACHED,
         /** The detail is its first offset. */

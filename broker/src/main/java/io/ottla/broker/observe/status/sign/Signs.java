@@ -6,6 +6,7 @@ import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import java.security.cert.X509Certificate;
@@ -82,6 +83,12 @@ public final class Signs {
             }
         }
         return signs;
+    }
+
+    public static List<Sign> ofDefaults(SharedDefaults defaults) {
+        return defaults.differences().stream()
+                .map(one -> Sign.ofBroker(Sign.Type.DEFAULT_DIFFERS, one.isDynamic() ? 1 : 0, one.text()))
+                .toList();
     }
 
     /** A broker without the keys of a source has no part that would report the lag of its mirrors. */
