@@ -121,7 +121,7 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
         }
         Schema schema = sent.withReferences(isNormalized ? sorted(references) : references);
         try {
-            ParsedSchema parsed = parser.parseNew(schema, subject.context(), registry.catalog(), strictness);
+            ParsedSchema parsed = parser.parseNew(schema, subject, registry.catalog(), strictness);
             return new Candidate(
                     subject,
                     schema.withText(isNormalized ? parsed.normalizedText() : parsed.storedText()),

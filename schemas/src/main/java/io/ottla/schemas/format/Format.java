@@ -24,5 +24,5 @@ public interface Format {
     }
 
     /** @throws TooLargeException if the schema or one of its imports is past a limit of {@link Limits} */
-    ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException;
+    ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException;
 }

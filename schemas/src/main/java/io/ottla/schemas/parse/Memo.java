@@ -10,29 +10,29 @@ import java.util.concurrent.atomic.AtomicLong;
  * Any thread may use it. A race only loses an entry.
  */
 final class Memo<K, V> {
-    private final long generationWeightMax;
-    private final AtomicLong youngWeight = new AtomicLong();
+    private final long generationSizeMax;
+    private final AtomicLong youngSize = new AtomicLong();
     private volatile Map<K, V> young = new ConcurrentHashMap<>();
     private volatile Map<K, V> old = new ConcurrentHashMap<>();
 
-    Memo(long generationWeightMax) {
-        this.generationWeightMax = generationWeightMax;
+    Memo(long generationSizeMax) {
+        this.generationSizeMax = generationSizeMax;
     }
 
-    Optional<V> find(K key, long weight) {
+    Optional<V> find(K key) {
         V value = young.get(key);
         if (value == null) {
             value = old.get(key);
             if (value != null) {
-                put(key, value, weight);
+                put(key, value);
             }
         }
         return Optional.ofNullable(value);
     }
 
-    void put(K key, V value, long weight) {
-        if (youngWeight.addAndGet(weight) > generationWeightMax) {
-            youngWeight.set(weight);
+    void put(K key, V value) {
+        if (youngSize.incrementAndGet() > generationSizeMax) {
+            youngSize.set(1);
             old = young;
             young = new ConcurrentHashMap<>();
         }

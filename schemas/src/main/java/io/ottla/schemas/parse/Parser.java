@@ -5,10 +5,10 @@ import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
 import java.util.Collection;
 import java.util.List;
@@ -19,24 +19,25 @@ import java.util.UUID;
 
 /** Parses schemas of all formats. Stored ones are parsed at their first use. Any thread may use it. */
 public final class Parser {
-    /** A parsed schema needs some tens of bytes for each character of its source. */
-    private static final int KEPT_CHARACTERS = 500_000;
 
-    private static final int SCHEMA_CHARACTERS_MIN = 200;
     private static final int KEPT_HASHES = 100_000;
 
     /** Parsing this many characters takes about as long as one step of a comparison. */
     private static final int CHARACTERS_A_STEP = 10;
 
-    private record Typed(String type, Source source) {}
-
     private record Printing(UUID guid, boolean isNormalized) {}
 
     private final Map<String, Format> formats = new TreeMap<>();
-    private final Memo<Typed, ParsedSchema> parsed = new Memo<>(KEPT_CHARACTERS);
+    private final ParsedHeap heap;
     private final Memo<Printing, Integer> hashes = new Memo<>(KEPT_HASHES);
 
     public Parser(Collection<? extends Format> formats) {
+        this(formats, Runtime.getRuntime().maxMemory());
+    }
+
+    /** @param heapBytes the whole heap, of which parsed schemas get a share */
+    public Parser(Collection<? extends Format> formats, long heapBytes) {
+        heap = new ParsedHeap(heapBytes);
         formats.forEach(format -> this.formats.put(format.type(), format));
     }
 
@@ -49,13 +50,39 @@ public final class Parser {
         return Optional.ofNullable(formats.get(sent.type())).flatMap(format -> format.formOf(sent.text()));
     }
 
-    /** Parses a schema that a client has sent. */
-    public ParsedSchema parseNew(Schema schema, String context, Catalog catalog, Format.Strictness strictness)
+    /**
+     * Parses a schema that a client has sent. A lenient parse may take as much heap as a stored schema if the subject has
+     * such a one, since that version's producers send it again.
+     */
+    public ParsedSchema parseNew(Schema schema, SubjectName subject, Catalog catalog, Format.Strictness strictness)
             throws InvalidSchemaException {
         if (schema.text().length() > Limits.TEXT_LENGTH_MAX) {
             throw new TooLargeException("The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters.");
         }
-        return formatOf(schema.type()).parse(Imports.sourceOf(schema, context, catalog::schema), strictness);
+        Job job = new Job(
+                formatOf(schema.type()), Imports.sourceOf(schema, subject.context(), catalog::schema), strictness);
+        Optional<Handle> parsed = heap.parse(job, heap.newBytesMax());
+        if (parsed.isEmpty() && strictness == Format.Strictness.LENIENT && hasOversizedVersion(subject, catalog)) {
+            parsed = heap.parse(job, heap.storedBytesMax());
+        }
+        return parsed.orElseThrow(
+                () -> new TooLargeException(
+                        "The schema and its references need more than " + heap.newBytesMax()
+                                + " bytes of heap when they are parsed. Leave out the types that records do not use, or give the brokers more heap."));
+    }
+
+    private boolean hasOversizedVersion(SubjectName subject, Catalog catalog) {
+        Effort effort = Effort.ofSearch();
+        return catalog.subject(subject).newestFirst().anyMatch(version -> {
+            effort.spend(Imports.lengthOf(version, catalog) / CHARACTERS_A_STEP);
+            try {
+                return stored(version.schema(), version.context(), catalog::schema)
+                                .bytes()
+                        > heap.newBytesMax();
+            } catch (InvalidSchemaException invalid) {
+                return false;
+            }
+        });
     }
 
     public ParsedSchema parse(Version version, Catalog catalog) throws InvalidSchemaException {
@@ -70,16 +97,16 @@ public final class Parser {
 
     /** Parses a schema that a registry has stored. One that is past a limit counts as invalid. */
     public ParsedSchema parse(Schema schema, String context, Imports.Finder finder) throws InvalidSchemaException {
+        return stored(schema, context, finder);
+    }
+
+    private Handle stored(Schema schema, String context, Imports.Finder finder) throws InvalidSchemaException {
         try {
-            Typed key = new Typed(schema.type(), Imports.sourceOf(schema, context, finder));
-            long weight = Math.max(SCHEMA_CHARACTERS_MIN, key.source().length());
-            Optional<ParsedSchema> known = parsed.find(key, weight);
-            if (known.isPresent()) {
-                return known.get();
-            }
-            ParsedSchema result = formatOf(schema.type()).parse(key.source(), Format.Strictness.LENIENT);
-            parsed.put(key, result, weight);
-            return result;
+            Job job = new Job(
+                    formatOf(schema.type()), Imports.sourceOf(schema, context, finder), Format.Strictness.LENIENT);
+            return heap.parse(job, heap.storedBytesMax())
+                    .orElseThrow(() -> new InvalidSchemaException("it needs more than " + heap.storedBytesMax()
+                            + " bytes of heap when it is parsed. Raise OTTLA_HEAP."));
         } catch (TooLargeException tooLarge) {
             throw new InvalidSchemaException(tooLarge.getMessage());
         }
@@ -88,13 +115,13 @@ public final class Parser {
     /** Tells if a stored version, parsed and printed again, is {@code text}. Another registry may have printed it. */
     public boolean printsAs(Version version, Catalog catalog, String text, boolean isNormalized, Effort effort) {
         Printing printing = new Printing(version.guid(), isNormalized);
-        if (hashes.find(printing, 1).filter(hash -> hash != text.hashCode()).isPresent()) {
+        if (hashes.find(printing).filter(hash -> hash != text.hashCode()).isPresent()) {
             return false;
         }
         try {
             ParsedSchema schema = parse(version, catalog, effort);
             String printed = isNormalized ? schema.normalizedText() : schema.text();
-            hashes.put(printing, printed.hashCode(), 1);
+            hashes.put(printing, printed.hashCode());
             return printed.equals(text);
         } catch (InvalidSchemaException invalid) {
             return false;

@@ -2,6 +2,7 @@ package io.ottla.schemas.fake;
 
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -48,7 +49,7 @@ public final class WordsFormat implements Format {
     }
 
     @Override
-    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+    public ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
         String text = source.text();
         List<String> fields = wordsOf(formOf(text).isPresent() ? text.toLowerCase(Locale.ROOT) : text);
         for (String field : fields) {

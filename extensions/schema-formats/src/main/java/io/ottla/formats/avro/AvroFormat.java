@@ -1,5 +1,6 @@
 package io.ottla.formats.avro;
 
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -21,9 +22,9 @@ public final class AvroFormat implements Format {
     }
 
     @Override
-    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+    public ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
         try {
-            return AvroSchema.parse(source, strictness);
+            return AvroSchema.parse(source, strictness, footprint);
         } catch (InvalidSchemaException invalid) {
             throw new InvalidSchemaException(adviceOn(source.text()) + invalid.getMessage());
         }

@@ -2,6 +2,7 @@ package io.ottla.formats.avro;
 
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -31,9 +32,9 @@ final class AvroSchema implements ParsedSchema {
         layout = new Layout(root);
     }
 
-    static ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+    static ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
         Map<String, Schema> named = new LinkedHashMap<>();
-        TypeReader lenient = new TypeReader(named, Strictness.LENIENT, Order.AS_WRITTEN);
+        TypeReader lenient = new TypeReader(named, Strictness.LENIENT, Order.AS_WRITTEN, footprint);
         for (Source.Import one : source.imports()) {
             try {
                 read(lenient, one.text());
@@ -42,7 +43,8 @@ final class AvroSchema implements ParsedSchema {
             }
         }
         List<Schema> imported = List.copyOf(named.values());
-        return new AvroSchema(read(new TypeReader(named, strictness, Order.AS_WRITTEN), source.text()), imported);
+        return new AvroSchema(
+                read(new TypeReader(named, strictness, Order.AS_WRITTEN, footprint), source.text()), imported);
     }
 
     /** Turns off the library's check of names meanwhile. The reader has its own, which names the place. */
@@ -66,7 +68,7 @@ final class AvroSchema implements ParsedSchema {
         Map<String, Schema> named = new HashMap<>();
         imported.forEach(type -> named.put(type.getFullName(), type));
         try {
-            return read(new TypeReader(named, Strictness.LENIENT, Order.SORTED), text())
+            return read(new TypeReader(named, Strictness.LENIENT, Order.SORTED, Footprint.unlimited()), text())
                     .toString(imported, false);
         } catch (InvalidSchemaException invalid) {
             // Avro cannot print a reference from a namespace to a type without one, if both have a type of that name.

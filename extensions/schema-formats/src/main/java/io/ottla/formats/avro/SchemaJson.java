@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import java.io.IOException;
@@ -20,6 +22,10 @@ import java.util.TreeMap;
 final class SchemaJson {
     /** A level of records takes four: the record, its fields, one field and a union. The fifth is for defaults. */
     private static final int LEVELS_MAX = 5 * Limits.NESTING_MAX;
+
+    private static final int OBJECT_BYTES = 140;
+    private static final int TOKEN_BYTES = 80;
+    private static final int PRINTED_CHARACTER_BYTES = 8;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -39,8 +45,27 @@ final class SchemaJson {
 
     private SchemaJson() {}
 
+    /** Counts the heap of a text's tree. Any part of it may stay in the schema, as a default or a property. */
+    static void count(String text, Footprint footprint) {
+        footprint.keep((long) Character.BYTES * text.length());
+        footprint.borrow((long) PRINTED_CHARACTER_BYTES * text.length());
+        try (JsonParser parser = parserOf(text)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                int bytes = token.isStructEnd() ? 0 : token == JsonToken.START_OBJECT ? OBJECT_BYTES : TOKEN_BYTES;
+                footprint.keep(bytes);
+                footprint.borrow(bytes);
+            }
+        } catch (IOException reportedByRead) {
+            // The tree ends at the fault too.
+        }
+    }
+
+    private static JsonParser parserOf(String text) throws IOException {
+        return MAPPER.createParser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+    }
+
     static JsonNode read(String text, Order order) throws InvalidSchemaException {
-        try (JsonParser parser = MAPPER.createParser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)) {
+        try (JsonParser parser = parserOf(text)) {
             return read(parser, order);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

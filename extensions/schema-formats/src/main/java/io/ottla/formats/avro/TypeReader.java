@@ -2,6 +2,7 @@ package io.ottla.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -37,24 +38,40 @@ final class TypeReader {
     /** Each full name has a copy of its namespace, so a long namespace multiplies. */
     private static final int FULL_NAMES_LENGTH_MAX = 4 * Limits.SOURCE_LENGTH_MAX;
 
+    /** The longest array of bytes that Avro's library allows. */
+    private static final int FIXED_SIZE_MAX = Integer.MAX_VALUE - 8;
+
+    /** The heap of Avro's objects, without the JSON that they keep. */
+    private static final int TYPE_BYTES = 150;
+
+    private static final int FIELD_BYTES = 180;
+    private static final int NAME_BYTES = 150;
+
     private final Map<String, Schema> named;
     private final Strictness strictness;
     private final Order order;
+    private final Footprint footprint;
     private long fullNamesLength;
 
     /** @param named the known types by their full names. The reader adds those that it finds */
-    TypeReader(Map<String, Schema> named, Strictness strictness, Order order) {
+    TypeReader(Map<String, Schema> named, Strictness strictness, Order order, Footprint footprint) {
         this.named = named;
         this.strictness = strictness;
         this.order = order;
+        this.footprint = footprint;
     }
 
     Schema read(String text) throws InvalidSchemaException {
-        return type(SchemaJson.read(text, order), null, Place.TOP);
+        long borrowedBytes = footprint.borrowedBytes();
+        SchemaJson.count(text, footprint);
+        Schema type = type(SchemaJson.read(text, order), null, Place.TOP);
+        footprint.giveBackTo(borrowedBytes);
+        return type;
     }
 
     /** @param space the namespace of the enclosing record, or null */
     private Schema type(JsonNode json, String space, Place place) throws InvalidSchemaException {
+        count(TYPE_BYTES);
         try {
             if (json.isTextual()) {
                 return byName(json.textValue(), space, place);
@@ -163,6 +180,7 @@ final class TypeReader {
     }
 
     private Schema.Field field(String name, JsonNode json, String space, Place place) throws InvalidSchemaException {
+        count(FIELD_BYTES);
         Schema type = type(part(json, "type", place), space, place);
         Schema.Field field = Accessor.createField(
                 name, type, json.path("doc").textValue(), defaultOf(json, type, place), false, sortOrder(json, place));
@@ -205,8 +223,8 @@ final class TypeReader {
 
     private static int size(JsonNode json, Place place) throws InvalidSchemaException {
         JsonNode size = part(json, "size", place);
-        if (!size.isInt() || size.intValue() < 0) {
-            throw invalid(place, "\"size\" must be a whole number from 0 on");
+        if (!size.isInt() || size.intValue() < 0 || size.intValue() > FIXED_SIZE_MAX) {
+            throw invalid(place, "\"size\" must be a whole number from 0 to " + FIXED_SIZE_MAX);
         }
         return size.intValue();
     }
@@ -235,12 +253,19 @@ final class TypeReader {
 
     private String fullName(String name, String space) {
         String full = space == null || space.isEmpty() || name.contains(".") ? name : space + "." + name;
+        count(NAME_BYTES + (long) Character.BYTES * full.length());
         fullNamesLength += full.length();
         if (fullNamesLength > FULL_NAMES_LENGTH_MAX) {
             throw new TooLargeException("The schema's names have more than " + FULL_NAMES_LENGTH_MAX
                     + " characters, each counted with its namespace.");
         }
         return full;
+    }
+
+    /** The normalized text is printed from a second copy of the types. */
+    private void count(long bytes) {
+        footprint.keep(bytes);
+        footprint.borrow(bytes);
     }
 
     private void checkName(String name, Place place) throws InvalidSchemaException {

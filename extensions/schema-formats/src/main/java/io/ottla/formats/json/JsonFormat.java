@@ -1,5 +1,6 @@
 package io.ottla.formats.json;
 
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -13,7 +14,7 @@ public final class JsonFormat implements Format {
     }
 
     @Override
-    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
-        return JsonSchema.parse(source, strictness);
+    public ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
+        return JsonSchema.parse(source, strictness, footprint);
     }
 }

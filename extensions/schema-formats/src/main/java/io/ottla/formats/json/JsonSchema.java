@@ -13,6 +13,7 @@ import io.ottla.formats.json.text.JsonText;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -38,20 +39,21 @@ final class JsonSchema implements ParsedSchema {
         this.root = root;
     }
 
-    static ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
-        JsonNode json = read(source.text(), "schema");
+    static ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
+        JsonNode json = read(source.text(), "schema", footprint);
         Map<String, JsonNode> imports = new LinkedHashMap<>();
         for (Source.Import one : source.imports()) {
-            imports.put(one.name(), read(one.text(), "reference " + Printing.quoted(one.name())));
+            imports.put(one.name(), read(one.text(), "reference " + Printing.quoted(one.name()), footprint));
         }
         String text = Printing.compact(json);
         checkLength(text, "schema");
-        return new JsonSchema(text, Linker.link(json, imports, strictness));
+        return new JsonSchema(text, Linker.link(json, imports, strictness, footprint));
     }
 
-    private static JsonNode read(String text, String subject) throws InvalidSchemaException {
+    private static JsonNode read(String text, String subject, Footprint footprint) throws InvalidSchemaException {
         checkLength(text, subject);
         try {
+            JsonText.count(text, footprint);
             return JsonText.read(text);
         } catch (BadJsonException bad) {
             if (bad.isPastLimit()) {

@@ -1,6 +1,7 @@
 package io.ottla.formats.protobuf;
 
 import io.ottla.formats.protobuf.link.Serialized;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -21,7 +22,7 @@ public final class ProtobufFormat implements Format {
     }
 
     @Override
-    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
-        return ProtobufSchema.of(source, strictness);
+    public ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
+        return ProtobufSchema.of(source, strictness, footprint);
     }
 }

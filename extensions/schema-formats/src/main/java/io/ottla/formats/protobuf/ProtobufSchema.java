@@ -13,6 +13,7 @@ import io.ottla.formats.protobuf.print.Printer;
 import io.ottla.formats.protobuf.print.Style;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -42,8 +43,8 @@ final class ProtobufSchema implements ParsedSchema {
         layouts = new Layouts(Symbols.reachableFrom(file));
     }
 
-    static ProtobufSchema of(Source source, Strictness strictness) throws InvalidSchemaException {
-        Linker linker = new Linker(source.imports(), strictness);
+    static ProtobufSchema of(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
+        Linker linker = new Linker(source.imports(), strictness, footprint);
         ProtobufSchema schema = new ProtobufSchema(
                 Serialized.matches(source.text())
                         ? throughText(linker.linkDescriptor(source.text()), linker)

@@ -1,5 +1,6 @@
 package io.ottla.formats.avro;
 
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -21,7 +22,7 @@ final class Avros {
         List<Source.Import> named = IntStream.range(0, imports.length)
                 .mapToObj(index -> new Source.Import("import" + index, json(imports[index])))
                 .toList();
-        return new AvroFormat().parse(new Source(json(text), named), Format.Strictness.STRICT);
+        return new AvroFormat().parse(new Source(json(text), named), Format.Strictness.STRICT, Footprint.unlimited());
     }
 
     static String record(String name, String... fields) {

@@ -8,6 +8,7 @@ import static io.ottla.formats.avro.Avros.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -78,7 +79,7 @@ class ParsingTest {
     void onlyAStrictParseChecksNames() throws Exception {
         String text = json(record("A-1", field("first name", "'int'")));
         assertThat(new AvroFormat()
-                        .parse(Source.of(text), Format.Strictness.LENIENT)
+                        .parse(Source.of(text), Format.Strictness.LENIENT, Footprint.unlimited())
                         .text())
                 .isEqualTo(text);
         assertThatThrownBy(() -> parse(text)).hasMessageContaining("'A-1'");

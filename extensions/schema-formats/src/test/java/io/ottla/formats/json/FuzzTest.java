@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -101,7 +102,7 @@ class FuzzTest {
 
     private static Optional<ParsedSchema> parsed(Source source, Strictness strictness) {
         try {
-            return Optional.of(new JsonFormat().parse(source, strictness));
+            return Optional.of(new JsonFormat().parse(source, strictness, Footprint.unlimited()));
         } catch (InvalidSchemaException | TooLargeException refused) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package io.ottla.formats.json;
 
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -39,11 +40,11 @@ final class Schemas {
         for (int i = 0; i < imports.length; i += 2) {
             list.add(new Source.Import(imports[i], json(imports[i + 1])));
         }
-        return new JsonFormat().parse(new Source(json(schema), list), Strictness.STRICT);
+        return new JsonFormat().parse(new Source(json(schema), list), Strictness.STRICT, Footprint.unlimited());
     }
 
     static ParsedSchema parseStored(String schema) throws InvalidSchemaException {
-        return new JsonFormat().parse(Source.of(json(schema)), Strictness.LENIENT);
+        return new JsonFormat().parse(Source.of(json(schema)), Strictness.LENIENT, Footprint.unlimited());
     }
 
     static List<Incompatibility> problems(String writer, String reader) throws InvalidSchemaException {

@@ -15,6 +15,7 @@ import com.google.protobuf.WireFormat;
 import io.ottla.formats.protobuf.model.BuiltIns;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -114,11 +115,12 @@ class FuzzTest {
         ProtobufFormat format = new ProtobufFormat();
         ParsedSchema schema;
         try {
-            schema = format.parse(new Source(text, List.of(imports)), strictness);
+            schema = format.parse(new Source(text, List.of(imports)), strictness, Footprint.unlimited());
         } catch (InvalidSchemaException | TooLargeException refused) {
             return 0;
         }
-        ParsedSchema again = format.parse(new Source(schema.text(), List.of(imports)), strictness);
+        ParsedSchema again =
+                format.parse(new Source(schema.text(), List.of(imports)), strictness, Footprint.unlimited());
         assertThat(again.text()).isEqualTo(schema.text());
         assertThat(again.normalizedText()).isEqualTo(schema.normalizedText());
         assertThat(again.compareWith(schema, Direction.FORWARD, Effort.ofRequest()))

@@ -2,6 +2,7 @@ package io.ottla.formats.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -23,11 +24,12 @@ final class Protos {
     private Protos() {}
 
     static ParsedSchema parse(String text, Source.Import... imports) throws InvalidSchemaException {
-        return new ProtobufFormat().parse(new Source(text, List.of(imports)), Strictness.STRICT);
+        return new ProtobufFormat().parse(new Source(text, List.of(imports)), Strictness.STRICT, Footprint.unlimited());
     }
 
     static ParsedSchema load(String text, Source.Import... imports) throws InvalidSchemaException {
-        return new ProtobufFormat().parse(new Source(text, List.of(imports)), Strictness.LENIENT);
+        return new ProtobufFormat()
+                .parse(new Source(text, List.of(imports)), Strictness.LENIENT, Footprint.unlimited());
     }
 
     /** A line of a table begins with 3 or 2, for its syntax. */

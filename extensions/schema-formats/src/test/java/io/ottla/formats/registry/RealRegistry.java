@@ -6,6 +6,9 @@ import io.ottla.formats.protobuf.ProtobufFormat;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.image.Catalog;
+import io.ottla.schemas.image.Contract;
+import io.ottla.schemas.image.Reference;
+import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.schemas.rest.Outcome;
 import io.ottla.schemas.rest.Request;
@@ -21,27 +24,54 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The core with the three formats, and one subject. Schemas have single quotes in place of double ones. */
+/** The core with the three formats, and the subject s. Schemas have single quotes in place of double ones. */
 final class RealRegistry {
-    private final Parser parser = new Parser(List.of(new AvroFormat(), new ProtobufFormat(), new JsonFormat()));
-    private final RestApi api = new RestApi(parser, Long.MAX_VALUE);
+    private static final long DEFAULT_HEAP_BYTES = 512 << 20;
+
+    private final Parser parser;
+    private final RestApi api;
     private final String type;
     private SchemaTopic topic = SchemaTopic.EMPTY;
     private long endOffset;
 
     RealRegistry(String type) {
+        this(type, DEFAULT_HEAP_BYTES);
+    }
+
+    RealRegistry(String type, long heapBytes) {
         this.type = type;
+        parser = new Parser(List.of(new AvroFormat(), new ProtobufFormat(), new JsonFormat()), heapBytes);
+        api = new RestApi(parser, Long.MAX_VALUE);
     }
 
     /** Appends a version as another registry would. Its id is its number. */
-    void store(int number, String schema) throws UnreadableRecordException {
-        Map<String, Object> value = bodyOf(schema);
-        value.put("id", number);
-        append(CompactJson.of(Map.of("keytype", "SCHEMA", "subject", "s", "version", number)), CompactJson.of(value));
+    void store(int number, String schema, Reference... references) throws UnreadableRecordException {
+        store("s", number, number, schema, references);
     }
 
-    Map<String, Object> register(String schema) throws Exception {
-        return post("/subjects/s/versions", schema);
+    void store(String subject, int number, int id, String schema, Reference... references)
+            throws UnreadableRecordException {
+        Map<String, Object> value = bodyOf(schema, references);
+        value.put("id", id);
+        append(
+                CompactJson.of(Map.of("keytype", "SCHEMA", "subject", subject, "version", number)),
+                CompactJson.of(value));
+    }
+
+    void setLevel(String level) throws Exception {
+        send("PUT", "/config", Map.of("compatibility", level));
+    }
+
+    Map<String, Object> register(String schema, Reference... references) throws Exception {
+        return post("/subjects/s/versions", schema, references);
+    }
+
+    /** Registers a schema, and returns its id, or the code and the message of an error. */
+    String verdictOn(String schema, Reference... references) throws Exception {
+        Map<String, Object> answer = register(schema, references);
+        return answer.containsKey("id")
+                ? "id " + answer.get("id")
+                : answer.get("error_code") + " " + answer.get("message");
     }
 
     /** Returns the schema's id, or the code of an error. */
@@ -55,16 +85,22 @@ final class RealRegistry {
         return parser.parse(catalog.withId(".", id).findFirst().orElseThrow(), catalog);
     }
 
-    private Map<String, Object> post(String target, String schema) throws Exception {
-        Outcome outcome = api.decide(Request.of("POST", target, CompactJson.of(bodyOf(schema))), topic, Rights.ALL);
+    Map<String, Object> post(String target, String schema, Reference... references) throws Exception {
+        return send("POST", target, bodyOf(schema, references));
+    }
+
+    private Map<String, Object> send(String method, String target, Map<String, Object> body) throws Exception {
+        Outcome outcome = api.decide(Request.of(method, target, CompactJson.of(body)), topic, Rights.ALL);
         for (TopicRecord record : outcome.records()) {
             append(record.key(), record.value().orElseThrow());
         }
         return Json.object(outcome.response().body());
     }
 
-    private Map<String, Object> bodyOf(String schema) {
-        return new HashMap<>(Map.of("schemaType", type, "schema", schema.replace('\'', '"')));
+    private Map<String, Object> bodyOf(String schema, Reference... references) {
+        Map<String, Object> body = new HashMap<>();
+        new Schema(type, schema.replace('\'', '"'), List.of(references), Contract.NONE).putInto(body);
+        return body;
     }
 
     private void append(String key, String value) throws UnreadableRecordException {

@@ -2,6 +2,7 @@ package io.ottla.formats.json.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Node;
+import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -109,6 +110,12 @@ final class Keywords {
 
     Node nodeOf(JsonNode schema) {
         return linker.nodeOf(schema, visit.scope());
+    }
+
+    /** Returns a node that has no place in the text. */
+    Node nodeOf(Rule rule) {
+        linker.count(rule);
+        return Node.of(rule);
     }
 
     static boolean isSchema(JsonNode value) {

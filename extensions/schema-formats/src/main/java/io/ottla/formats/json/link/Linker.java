@@ -6,6 +6,7 @@ import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regexes;
 import io.ottla.formats.json.text.Printing;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -29,6 +31,13 @@ public final class Linker {
     private static final int CHARACTERS_OF_ANCHOR = 10;
     private static final int VISITING = -1;
 
+    /** The heap of the graph, with what the validator builds for it at the first records. */
+    private static final int NODE_BYTES = 150;
+
+    private static final int RULE_BYTES = 900;
+    private static final int CHILD_BYTES = 450;
+    private static final int REPEATED_CHARACTER_BYTES = 20;
+
     /** The outermost dynamic anchor of each name on a way through the schema. Scopes are compared by identity. */
     static final class Scope {
         private final Map<String, JsonNode> anchors = new HashMap<>();
@@ -39,7 +48,8 @@ public final class Linker {
 
     private final Places places;
     private final Strictness strictness;
-    private final Regexes regexes = new Regexes();
+    private final Footprint footprint;
+    private final Regexes regexes;
     private final Map<Visit, Node> nodes = new LinkedHashMap<>();
     private final Deque<Visit> undefined = new ArrayDeque<>();
     private final Map<Node, Integer> chainLengths = new HashMap<>();
@@ -48,17 +58,19 @@ public final class Linker {
     /** The characters that may still be read once more, for another scope. */
     private long repeatsLeft = Limits.SOURCE_LENGTH_MAX;
 
-    private Linker(Places places, Strictness strictness) {
+    private Linker(Places places, Strictness strictness, Footprint footprint) {
         this.places = places;
         this.strictness = strictness;
+        this.footprint = footprint;
+        regexes = new Regexes(footprint);
     }
 
-    public static Node link(JsonNode schema, Map<String, JsonNode> imports, Strictness strictness)
+    public static Node link(JsonNode schema, Map<String, JsonNode> imports, Strictness strictness, Footprint footprint)
             throws InvalidSchemaException {
         if (!schema.isObject() && !schema.isBoolean()) {
             throw new InvalidSchemaException("the schema must be an object, true or false");
         }
-        return new Linker(new Places(schema, imports), strictness).link(schema);
+        return new Linker(new Places(schema, imports, footprint), strictness, footprint).link(schema);
     }
 
     private Node link(JsonNode schema) throws InvalidSchemaException {
@@ -68,7 +80,9 @@ public final class Linker {
             if (!read.add(visit.place())) {
                 spend(CHARACTERS_OF_NODE + Printing.compact(visit.place().json).length());
             }
-            nodes.get(visit).define(new RuleReader(new Keywords(this, visit)).read());
+            List<Rule> rules = new RuleReader(new Keywords(this, visit)).read();
+            rules.forEach(this::count);
+            nodes.get(visit).define(rules);
         }
         for (Node node : nodes.values()) {
             chainLength(node, 0);
@@ -79,6 +93,10 @@ public final class Linker {
     /** An import has been accepted earlier, so only the schema itself is checked closely. */
     boolean isStrictAt(Place place) {
         return strictness == Strictness.STRICT && place.resource.document.importName.isEmpty();
+    }
+
+    void count(Rule rule) {
+        footprint.keep(RULE_BYTES + (long) CHILD_BYTES * rule.children().size());
     }
 
     Regexes regexes() {
@@ -92,6 +110,7 @@ public final class Linker {
         }
         Place place = places.of(schema);
         return nodes.computeIfAbsent(new Visit(place, enter(scope, place.resource)), visit -> {
+            footprint.keep(NODE_BYTES);
             undefined.add(visit);
             return new Node(schema.has("default"));
         });
@@ -126,6 +145,7 @@ public final class Linker {
     }
 
     private void spend(int characters) {
+        footprint.keep((long) REPEATED_CHARACTER_BYTES * characters);
         repeatsLeft -= characters;
         if (repeatsLeft < 0) {
             throw new TooLargeException("The schema's dynamic anchors can be combined in too many ways.");

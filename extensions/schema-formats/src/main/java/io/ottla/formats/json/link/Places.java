@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.link.Place.Document;
 import io.ottla.formats.json.link.Place.Resource;
+import io.ottla.schemas.format.Footprint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -15,12 +16,18 @@ import java.util.stream.Stream;
 
 /** The subschemas of a schema and its imports, with their addresses and anchors. A reference can reach nothing else. */
 final class Places {
+    private static final int RESOURCE_BYTES = 400;
+    private static final int PLACE_BYTES = 150;
+
     private final IdentityHashMap<JsonNode, Place> byJson = new IdentityHashMap<>();
     private final Map<String, Resource> importsByName = new HashMap<>();
     private final Map<String, Resource> importsByAddress = new HashMap<>();
     private final Map<String, Resource> byId = new HashMap<>();
 
-    Places(JsonNode schema, Map<String, JsonNode> imports) {
+    private final Footprint footprint;
+
+    Places(JsonNode schema, Map<String, JsonNode> imports, Footprint footprint) {
+        this.footprint = footprint;
         Resource top = addDocument(new Document(Optional.empty()), schema, "", Draft.UNSTATED);
         imports.forEach((given, json) -> {
             String name = Addresses.withoutFragment(given);
@@ -111,6 +118,7 @@ final class Places {
     }
 
     private Resource addResource(Resource resource) {
+        footprint.borrow(RESOURCE_BYTES + (long) Character.BYTES * resource.address.length());
         resource.document.resources.putIfAbsent(resource.address, resource);
         byId.putIfAbsent(resource.address, resource);
         return resource;
@@ -119,6 +127,7 @@ final class Places {
     private void add(Place place) {
         JsonNode json = place.json;
         Resource resource = place.resource;
+        footprint.borrow(PLACE_BYTES);
         byJson.put(json, place);
         resource.anchors.putIfAbsent(Addresses.fragmentOf(idOf(json, resource.draft)), json);
         place.get("$anchor").map(JsonNode::textValue).ifPresent(name -> resource.anchors.putIfAbsent(name, json));

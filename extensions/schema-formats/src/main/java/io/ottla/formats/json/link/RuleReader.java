@@ -179,8 +179,8 @@ final class RuleReader {
     private void addDependencies(Map<String, JsonNode> demands) {
         new TreeMap<>(demands).forEach((name, demand) -> {
             Node test = Node.of(new Rule.Types(Set.of(Kind.OBJECT)), new Rule.Required(Set.of(name), Map.of()));
-            Node then = demand.isArray() ? Node.of(required(demand, Map.of())) : keywords.nodeOf(demand);
-            parts.add(Node.of(new Rule.Conditional(test, then, Node.ANY, Optional.of(name))));
+            Node then = demand.isArray() ? keywords.nodeOf(required(demand, Map.of())) : keywords.nodeOf(demand);
+            parts.add(keywords.nodeOf(new Rule.Conditional(test, then, Node.ANY, Optional.of(name))));
         });
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.formats.json.pattern;
 
+import io.ottla.schemas.format.Footprint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +15,18 @@ public final class Regexes {
 
     private static final int ALL_PROGRAMS_SIZE_MAX = 100_000;
 
+    private static final int PATTERN_BYTES = 600;
+    private static final int INSTRUCTION_BYTES = 150;
+    private static final int CHARACTER_BYTES = 80;
+    private static final int TRANSLATED_CHARACTER_BYTES = 4;
+
     private final Map<String, Regex> compiled = new HashMap<>();
+    private final Footprint footprint;
     private long sizeLeft = ALL_PROGRAMS_SIZE_MAX;
+
+    public Regexes(Footprint footprint) {
+        this.footprint = footprint;
+    }
 
     /** @throws PatternSyntaxException if the source is no regular expression */
     public Regex compile(String source) {
@@ -27,7 +38,11 @@ public final class Regexes {
             throw new PatternSyntaxException("It has more than " + LENGTH_MAX + " characters", source, -1);
         }
         Translation translation = new Translation(source);
+        footprint.keep(PATTERN_BYTES
+                + (long) CHARACTER_BYTES * source.length()
+                + (long) TRANSLATED_CHARACTER_BYTES * translation.forJdk().length());
         if (translation.isRegular() && translation.size() <= Math.min(PROGRAM_SIZE_MAX, sizeLeft)) {
+            footprint.keep(INSTRUCTION_BYTES * translation.size());
             sizeLeft -= translation.size();
             Optional<LinearEngine> linear = LinearEngine.of(translation.forRe2());
             if (linear.isPresent()) {

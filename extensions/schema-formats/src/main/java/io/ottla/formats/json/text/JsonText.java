@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Limits;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -28,6 +29,9 @@ public final class JsonText {
     private static final int DIGITS_MAX = 1_000;
     private static final int EXPONENT_MAX = 999_999_999;
     private static final int LONG_DIGITS = 18;
+    private static final int OBJECT_BYTES = 110;
+    private static final int TOKEN_BYTES = 110;
+    private static final int PRINTED_CHARACTER_BYTES = 8;
     private static final char BYTE_ORDER_MARK = 0xFEFF;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -58,6 +62,22 @@ public final class JsonText {
     /** Reads a schema. Of two members with the same name the last counts, as in other registries. */
     public static JsonNode read(String text) throws BadJsonException {
         return whole(CharBuffer.wrap(text.toCharArray()), parser -> tree(parser, Repeats.LAST_COUNTS));
+    }
+
+    /** Counts the heap of a schema's tree. Any part of it may stay in a rule, and the schema is printed from a second tree. */
+    public static void count(String text, Footprint footprint) throws BadJsonException {
+        footprint.keep(2L * Character.BYTES * text.length());
+        footprint.borrow((long) PRINTED_CHARACTER_BYTES * text.length());
+        whole(CharBuffer.wrap(text.toCharArray()), parser -> {
+            do {
+                checkNesting(parser);
+                JsonToken token = parser.currentToken();
+                int bytes = token.isStructEnd() ? 0 : token == JsonToken.START_OBJECT ? OBJECT_BYTES : TOKEN_BYTES;
+                footprint.keep(bytes);
+                footprint.borrow(bytes);
+            } while (!parser.getParsingContext().inRoot() && parser.nextToken() != null);
+            return null;
+        });
     }
 
     /** Reads a record. A repeated name is refused, since consumers differ on which of its values counts. */

@@ -9,6 +9,7 @@ import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Symbols;
 import io.ottla.formats.protobuf.syntax.Draft;
 import io.ottla.formats.protobuf.syntax.FileParser;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -36,12 +37,15 @@ public final class Linker {
     /** The imports that are being linked. */
     private final Deque<String> chain = new ArrayDeque<>();
 
-    private final Budget budget = new Budget();
+    private final Footprint footprint;
+    private final Budget budget;
     private final Strictness strictness;
 
-    public Linker(List<Source.Import> imports, Strictness strictness) {
+    public Linker(List<Source.Import> imports, Strictness strictness, Footprint footprint) {
         imports.forEach(one -> references.putIfAbsent(one.name(), one.text()));
         this.strictness = strictness;
+        this.footprint = footprint;
+        budget = new Budget(footprint);
     }
 
     public FileDescriptor linkText(String text) throws InvalidSchemaException {
@@ -60,7 +64,7 @@ public final class Linker {
 
     /** Links a descriptor in Base64, and leaves the rules of the language unchecked. */
     public FileDescriptor linkDescriptor(String base64) throws InvalidSchemaException {
-        return findTypes(OWN_NAME, Draft.withoutLines(Serialized.read(base64)));
+        return findTypes(OWN_NAME, Draft.withoutLines(Serialized.read(base64, budget)));
     }
 
     private FileDescriptor linkOwn(Draft draft) throws InvalidSchemaException {
@@ -76,7 +80,7 @@ public final class Linker {
     /** The custom options of an import matter to nobody, so they stay as they are written. */
     private FileDescriptor linkReference(String path, String text) throws InvalidSchemaException {
         if (Serialized.matches(text)) {
-            return findTypes(path, Draft.withoutLines(Serialized.read(text)));
+            return findTypes(path, Draft.withoutLines(Serialized.read(text, budget)));
         }
         Draft draft = FileParser.parse(text, budget);
         FileDescriptor typed = findTypes(path, draft);
@@ -118,12 +122,14 @@ public final class Linker {
             throw new TooLargeException("The schema has a chain of more than " + Limits.NESTING_MAX + " imports.");
         }
         chain.push(path);
+        long borrowedBytes = footprint.borrowedBytes();
         try {
             return linkReference(path, references.get(path));
         } catch (InvalidSchemaException invalid) {
             throw importer.importFault(path, " is invalid: " + invalid.getMessage());
         } finally {
             chain.pop();
+            footprint.giveBackTo(borrowedBytes);
         }
     }
 

@@ -44,6 +44,7 @@ final class NameCheck {
     private void types(String scope, List<DescriptorProto> messages, List<EnumDescriptorProto> enums)
             throws InvalidSchemaException {
         for (DescriptorProto message : messages) {
+            budget.count(Budget.Part.MESSAGE);
             String name = declare(scope, message.getName());
             types(name, message.getNestedTypeList(), message.getEnumTypeList());
             fields(name, message.getFieldList());
@@ -72,6 +73,7 @@ final class NameCheck {
     }
 
     private String declare(String scope, String name) throws InvalidSchemaException {
+        budget.count(Budget.Part.DECLARATION);
         String fullName = budget.keep(Names.join(scope, name));
         if (!Names.isIdentifier(name)) {
             throw new InvalidSchemaException("in its descriptor, " + Literals.quoted(fullName) + " is not a name");

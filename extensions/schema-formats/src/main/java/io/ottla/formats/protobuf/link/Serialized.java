@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.syntax.FileParser;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
@@ -30,8 +31,8 @@ public final class Serialized {
         return (Names.isLetter(letter) && letter != '_') || Names.isDigit(letter) || "+/=".indexOf(letter) >= 0;
     }
 
-    static FileDescriptorProto read(String text) throws InvalidSchemaException {
-        FileDescriptorProto file = decode(text);
+    static FileDescriptorProto read(String text, Budget budget) throws InvalidSchemaException {
+        FileDescriptorProto file = decode(text, budget);
         if (file.hasEdition() || file.getSyntax().equals("editions")) {
             throw new InvalidSchemaException(FileParser.NO_EDITIONS);
         }
@@ -44,10 +45,12 @@ public final class Serialized {
         return file.toBuilder().clearSourceCodeInfo().build();
     }
 
-    private static FileDescriptorProto decode(String text) throws InvalidSchemaException {
+    private static FileDescriptorProto decode(String text, Budget budget) throws InvalidSchemaException {
         try {
-            CodedInputStream bytes =
-                    CodedInputStream.newInstance(Base64.getMimeDecoder().decode(text));
+            budget.countText(2 * text.length());
+            byte[] decoded = Base64.getMimeDecoder().decode(text);
+            new EncodedFields(decoded, budget).count(FileDescriptorProto.getDescriptor(), LEVELS_MAX);
+            CodedInputStream bytes = CodedInputStream.newInstance(decoded);
             bytes.setRecursionLimit(LEVELS_MAX);
             return FileDescriptorProto.parseFrom(bytes);
         } catch (IOException | IllegalArgumentException invalid) {
@@ -67,7 +70,9 @@ public final class Serialized {
     public static String write(FileDescriptor file) {
         try {
             FileDescriptorProto proto = Completion.of(
-                    file, (options, written, scope) -> OptionEncoder.bytesBesides(written, options), new Budget());
+                    file,
+                    (options, written, scope) -> OptionEncoder.bytesBesides(written, options),
+                    new Budget(Footprint.unlimited()));
             return Base64.getEncoder().encodeToString(proto.toByteArray());
         } catch (InvalidSchemaException invalid) {
             throw new IllegalStateException("The file was completed once already", invalid);

@@ -1,10 +1,11 @@
 package io.ottla.formats.protobuf.model;
 
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
 
 /**
- * Bounds the work that names cause in one parse. A short text can stand for long full names, and each use of a name
+ * Bounds the work and counts the heap of one parse. A short text can stand for long full names, and each use of a name
  * searches all scopes around it in all imports.
  */
 public final class Budget {
@@ -13,8 +14,53 @@ public final class Budget {
 
     private static final long CHARACTERS_MAX = 8L * Limits.SOURCE_LENGTH_MAX;
 
+    /**
+     * The parts of a file, with the bytes that each keeps in the linked file and in the layout of its records, and those
+     * that it needs while the file is drafted, linked twice and printed.
+     */
+    public enum Part {
+        /** A part of an option, or an item of a list of ranges or names. */
+        DETAIL(100, 120),
+        /** A declaration before it is linked. */
+        DRAFT(0, 100),
+        /** A field of a descriptor in Base64. */
+        ENCODED(35, 25),
+        DECLARATION(330, 140),
+        /** What a message needs beyond that. */
+        MESSAGE(150, 100);
+
+        private final int keptBytes;
+        private final int borrowedBytes;
+
+        Part(int keptBytes, int borrowedBytes) {
+            this.keptBytes = keptBytes;
+            this.borrowedBytes = borrowedBytes;
+        }
+    }
+
+    /** A text is copied while it is read, and a printed one while it grows. */
+    private static final int COPIES_OF_TEXT = 4;
+
+    private static final int BYTES_OF_COPIED_CHARACTER = 16;
+
+    private final Footprint footprint;
     private long charactersLeft = CHARACTERS_MAX;
     private int files = 1;
+
+    public Budget(Footprint footprint) {
+        this.footprint = footprint;
+    }
+
+    public void count(Part part) {
+        footprint.keep(part.keptBytes);
+        footprint.borrow(part.borrowedBytes);
+    }
+
+    /** Counts characters that are kept, and printed. */
+    public void countText(int characters) {
+        footprint.keep(characters);
+        footprint.borrow((long) COPIES_OF_TEXT * characters);
+    }
 
     public static void checkLength(int length) {
         if (length > NAME_LENGTH_MAX) {
@@ -31,6 +77,7 @@ public final class Budget {
     public String keep(String name) {
         checkLength(name.length());
         spend(name.length());
+        countText(name.length());
         return name;
     }
 
@@ -43,6 +90,7 @@ public final class Budget {
     /** Counts text that is written once and stands for many copies. */
     public void copy(int characters) {
         spend(8L * characters);
+        countText(BYTES_OF_COPIED_CHARACTER * characters);
     }
 
     private void spend(long characters) {

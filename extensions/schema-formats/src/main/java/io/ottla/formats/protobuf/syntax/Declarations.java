@@ -25,6 +25,7 @@ final class Declarations {
     }
 
     String add(String scope, String name, int line) {
+        budget.count(Budget.Part.DRAFT);
         lines.put(budget.keep(Names.join(scope, name)), line);
         return name;
     }

@@ -17,7 +17,7 @@ public final class FileParser {
     private final Declarations declarations;
 
     private FileParser(String text, Budget budget) throws InvalidSchemaException {
-        tokens = new Tokens(text);
+        tokens = new Tokens(text, budget);
         options = new OptionParser(tokens);
         declarations = new Declarations(tokens, budget);
     }

@@ -1,6 +1,8 @@
 package io.ottla.formats.protobuf.syntax;
 
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
+import io.ottla.formats.protobuf.model.Budget;
+import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.List;
 
@@ -13,7 +15,8 @@ import java.util.List;
 public record Option(List<String> path, Value value, int line) {
 
     public static Option of(UninterpretedOption carrier) throws InvalidSchemaException {
-        Option option = new OptionParser(new Tokens(carrier.getAggregateValue())).assignment();
+        Tokens tokens = new Tokens(carrier.getAggregateValue(), new Budget(Footprint.unlimited()));
+        Option option = new OptionParser(tokens).assignment();
         return new Option(option.path, option.value, (int) carrier.getPositiveIntValue());
     }
 

@@ -36,6 +36,7 @@ final class OptionParser {
         int line = tokens.line();
         List<String> path = new ArrayList<>();
         do {
+            tokens.countDetail();
             if (tokens.accept("(")) {
                 path.add("(" + tokens.reference("the name of an option") + ")");
                 tokens.expect(")");
@@ -65,6 +66,7 @@ final class OptionParser {
     }
 
     private Value value() throws InvalidSchemaException {
+        tokens.countDetail();
         if (tokens.accept("{")) {
             return aggregate("}");
         }
@@ -85,6 +87,7 @@ final class OptionParser {
         tokens.descend(1);
         List<Option> fields = new ArrayList<>();
         while (!tokens.accept(end)) {
+            tokens.countDetail();
             int line = tokens.line();
             String name = tokens.accept("[") ? bracketed() : tokens.word("the name of a field or '" + end + "'");
             if (!tokens.accept(":") && !tokens.isAt("{") && !tokens.isAt("<") && !tokens.isAt("[")) {

@@ -45,6 +45,7 @@ public record Range(int first, int last) {
 
     /** Reads one range. An end beyond {@code max} means the same as the word {@code max}. */
     static Range read(Tokens tokens, int min, int max) throws InvalidSchemaException {
+        tokens.countDetail();
         int first = tokens.integer("the start of a range", min, max);
         int last = first;
         if (tokens.accept("to")) {

@@ -12,6 +12,7 @@ import java.util.List;
 /** The tokens of a text, with a view of the next one. It counts the levels, so the parsers' recursion is bounded. */
 final class Tokens {
     private final Lexer lexer;
+    private final Budget budget;
     private Lexer.Token next;
     private int depth;
 
@@ -20,9 +21,16 @@ final class Tokens {
         void read() throws InvalidSchemaException;
     }
 
-    Tokens(String text) throws InvalidSchemaException {
+    Tokens(String text, Budget budget) throws InvalidSchemaException {
+        this.budget = budget;
+        budget.countText(text.length());
         lexer = new Lexer(text);
         next = lexer.next();
+    }
+
+    /** Counts an option, a part of its name or value, or an item of a list of ranges or names. */
+    void countDetail() {
+        budget.count(Budget.Part.DETAIL);
     }
 
     int line() {
@@ -84,6 +92,7 @@ final class Tokens {
     ByteString string(String what) throws InvalidSchemaException {
         List<ByteString> parts = new ArrayList<>();
         do {
+            countDetail();
             parts.add(take(Lexer.Kind.STRING, what).bytes());
         } while (isAt(Lexer.Kind.STRING));
         return ByteString.copyFrom(parts);

@@ -3,6 +3,7 @@ package io.ottla.formats.json.pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.format.Footprint;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class PatternsTest {
     void patternFindsOneTextAndNotTheOther(String pattern, String found, String other) {
         // A lookahead forces the JDK's engine.
         for (String source : List.of(pattern, "(?=)" + pattern)) {
-            Regex regex = new Regexes().compile(source);
+            Regex regex = new Regexes(Footprint.unlimited()).compile(source);
 
             assertThat(regex.finds(found, steps -> {})).as(source).isTrue();
             assertThat(regex.finds(other, steps -> {})).as(source).isFalse();
@@ -49,6 +50,7 @@ class PatternsTest {
     @ParameterizedTest
     @ValueSource(strings = {"(", ")", "[a", "a**", "[z-a]", "\\", "\\q", "\\k<x>", "\\p{Nothing}", "(?x)a", "a{2,1}"})
     void malformedPatternIsRefused(String pattern) {
-        assertThatThrownBy(() -> new Regexes().compile(pattern)).isInstanceOf(PatternSyntaxException.class);
+        assertThatThrownBy(() -> new Regexes(Footprint.unlimited()).compile(pattern))
+                .isInstanceOf(PatternSyntaxException.class);
     }
 }

@@ -1,0 +1,81 @@
+package io.ottla.schemas.parse;
+
+import io.ottla.schemas.format.Direction;
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.UndecodableException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Stands for a parsed schema on a {@link Shelf}. It may be kept for any time: after an eviction, it parses again. */
+final class Handle implements ParsedSchema {
+    private final ParsedHeap heap;
+    private final Job job;
+    private volatile Shelf.Slot slot;
+
+    Handle(ParsedHeap heap, Job job, Shelf.Slot slot) {
+        this.heap = heap;
+        this.job = job;
+        this.slot = slot;
+    }
+
+    /** The heap that the schema needs. */
+    long bytes() {
+        return slot.bytes();
+    }
+
+    ParsedSchema restored() {
+        ParsedSchema schema = slot.schema();
+        while (schema == null) {
+            slot = heap.restore(job, bytes());
+            schema = slot.schema();
+        }
+        return schema;
+    }
+
+    @Override
+    public String text() {
+        return heap.inTurn(this, ParsedSchema::text);
+    }
+
+    @Override
+    public String normalizedText() {
+        return heap.inTurn(this, ParsedSchema::normalizedText);
+    }
+
+    @Override
+    public String storedText() {
+        return heap.inTurn(this, ParsedSchema::storedText);
+    }
+
+    @Override
+    public String reorderedText() {
+        return heap.inTurn(this, ParsedSchema::reorderedText);
+    }
+
+    @Override
+    public Optional<String> textIn(String form) {
+        return heap.inTurn(this, schema -> schema.textIn(form));
+    }
+
+    @Override
+    public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction, Effort effort) {
+        return heap.inTurn(
+                this, schema -> heap.inTurn((Handle) earlier, other -> schema.compareWith(other, direction, effort)));
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) throws UndecodableException {
+        return heap.inTurn(this, schema -> schema.toJson(payload));
+    }
+
+    @Override
+    public void check(ByteBuffer payload) throws UndecodableException {
+        heap.inTurn(this, schema -> {
+            schema.check(payload);
+            return null;
+        });
+    }
+}
