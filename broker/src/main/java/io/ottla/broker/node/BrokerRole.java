@@ -101,7 +101,7 @@ final class BrokerRole {
                 tierReads,
                 shares,
                 replication,
-                new ReachWiring(node, network, membership, replication),
+                new ReachWiring(node, network, membership, replication, service.views()),
                 repair,
                 scrub,
                 new BalanceWiring(node, network, replication.others()),

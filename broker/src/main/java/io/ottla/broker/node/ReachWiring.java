@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.control.reach.ReachWatch;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
@@ -20,13 +21,20 @@ final class ReachWiring implements BrokerPart {
     private final NetworkWiring network;
     private final MembershipWiring membership;
     private final ReplicationWiring replication;
+    private final ClusterViews views;
     private volatile Optional<ReachWatch> watch = Optional.empty();
 
-    ReachWiring(Node node, NetworkWiring network, MembershipWiring membership, ReplicationWiring replication) {
+    ReachWiring(
+            Node node,
+            NetworkWiring network,
+            MembershipWiring membership,
+            ReplicationWiring replication,
+            ClusterViews views) {
         this.node = node;
         this.network = network;
         this.membership = membership;
         this.replication = replication;
+        this.views = views;
     }
 
     @Override
@@ -47,6 +55,7 @@ final class ReachWiring implements BrokerPart {
                         MetricName.of("unreachable_brokers"),
                         () -> started.unreached().size());
         membership.owner().sendEvenIfFull(turn -> started.check(turn, membership.member()::cannotReach));
+        views.findLossOfLargePacketsBy(started::losesLargePackets);
         watch = Optional.of(started);
     }
 

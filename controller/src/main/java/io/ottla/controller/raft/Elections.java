@@ -301,9 +301,21 @@ final class Elections {
     void begin(Envelope request, RaftMessage.BeginEpoch begin, long nowMs) {
         if (begin.epoch() == member.role.epoch()) {
             member.checkOnlyLeader(begin.leader());
-            member.follow(begin.epoch(), begin.leader(), nowMs);
+            if (!waitsForRecords(nowMs)) {
+                member.follow(begin.epoch(), begin.leader(), nowMs);
+            }
         }
         member.result.answer(request, new RaftMessage.BeginEpochAnswer(member.role.epoch(), member.knownLeader()));
+    }
+
+    /**
+     * Tells if this follower's fetch is unanswered. A reminder then gives the leader no more time: its small messages may
+     * pass where its records do not, as with a wrong MTU.
+     */
+    private boolean waitsForRecords(long nowMs) {
+        return member.role instanceof Role.Follower follower
+                && follower.hasFetched()
+                && !member.peers.isFree(follower.leaderId(), nowMs);
     }
 
     /**

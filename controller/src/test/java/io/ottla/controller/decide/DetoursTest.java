@@ -63,6 +63,16 @@ class DetoursTest {
     }
 
     @Test
+    void aWitnessThatTwoBrokersMissLeavesTheInSyncReplicasAtOnce() {
+        misses(1, 2);
+        misses(3, 2);
+
+        misses(2, 1);
+
+        assertThat(partition(OF_THREE).isr().toList()).containsExactly(1, 3);
+    }
+
+    @Test
     void aFailoverPassesOverABrokerThatIsOutOfReach() {
         misses(3, 2);
 

@@ -3,6 +3,7 @@ package io.ottla.broker.api.discovery;
 import io.ottla.broker.api.discovery.Features.Levels;
 import io.ottla.broker.control.clock.ClockField;
 import io.ottla.broker.control.quorum.ProcessField;
+import io.ottla.broker.control.reach.PaddingField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -36,7 +37,7 @@ import java.util.regex.Pattern;
  * broker may have taken over the address of the one that the client knew.
  *
  * <p>The name and version of the client's software are checked, and kept as {@link ClientSoftware}. Other
- * brokers ask for this node's time, in a {@link ClockField}.
+ * brokers ask for this node's time, in a {@link ClockField}, and try the network with a {@link PaddingField}.
  */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, ApiVersionsResponse> {
     private static final int FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3;
@@ -140,9 +141,10 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
 
     private List<RawTaggedField> ownFields(List<RawTaggedField> request, long nowMs) {
         List<RawTaggedField> fields = ClockField.answerTo(request, nowMs);
-        return node.process().isPresent()
-                ? ProcessField.answer(request, node.process().getAsLong(), fields)
-                : fields;
+        if (node.process().isPresent()) {
+            fields = ProcessField.answer(request, node.process().getAsLong(), fields);
+        }
+        return PaddingField.answer(request, fields);
     }
 
     private ApiVersionsResponse answer(int version, Features now) {

@@ -1,40 +1,39 @@
 package io.ottla.broker.control.reach;
 
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.BrokerRegistration;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.ApiVersionsRequest;
-import io.ottla.wire.message.ApiVersionsResponse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Probes the brokers that answer nothing, and reports those that stay silent. Owned by the shard of the heartbeats. */
+/** Reports the brokers that deliver nothing, or no large messages. Owned by the shard of the heartbeats. */
 public final class ReachWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReachWatch.class);
+
+    /**
+     * The brokers take turns at getting a large probe without a cause. Followers have nothing to wait for if the large
+     * requests of producers never reach the leader.
+     */
+    private static final int ROUNDS_OF_TURN = 3;
 
     private final Supplier<Collection<BrokerRegistration>> others;
     private final IntFunction<Optional<PeerAddress>> addresses;
     private final Answers answers;
-    private final PeerCalls probes;
+    private final Probes probes;
     private final int roundMs;
-    private final PeerCall<ApiVersionsResponse> probe;
     private final Silences silences = new Silences();
-
-    /** The brokers with an open probe. Any thread may end one. */
-    private final Set<Integer> probed = ConcurrentHashMap.newKeySet();
+    private long round;
 
     private volatile Map<Integer, Long> unreached = Map.of();
 
@@ -53,14 +52,8 @@ public final class ReachWatch {
         this.others = others;
         this.addresses = addresses;
         this.answers = answers;
-        this.probes = answers.noting(connections);
+        this.probes = new Probes(connections, answers, Math.max(1, patienceMs / 2));
         this.roundMs = Math.max(1, patienceMs / Silences.ROUNDS_UNTIL_UNREACHED);
-        this.probe = new PeerCall<>(
-                ApiKey.API_VERSIONS,
-                ApiKey.API_VERSIONS.versions(),
-                version -> new ApiVersionsRequest().clientSoftwareName("ottla").clientSoftwareVersion("1"),
-                ApiVersionsResponse::read,
-                Math.max(1, patienceMs / 2));
     }
 
     /** The ids of the brokers that this one cannot reach, ascending. Called from any thread. */
@@ -68,12 +61,20 @@ public final class ReachWatch {
         return List.copyOf(unreached.keySet());
     }
 
+    /** True if small messages pass between this broker and the other, and large ones do not. Called from any thread. */
+    public boolean losesLargePackets(int brokerId) {
+        return probes.losesLarge(brokerId);
+    }
+
     /** Says that this broker cannot reach another, and what to do. Called from any thread. */
     public String describe(int brokerId) {
-        return "This broker cannot reach broker " + brokerId
-                + addresses.apply(brokerId).map(address -> " at " + address).orElse(", which lacks the listener")
-                + ", although that broker is active. Check the firewall between them, its advertised.listeners, and"
-                + " their certificates and logins";
+        String miss = "This broker cannot reach broker " + brokerId
+                + addresses.apply(brokerId).map(address -> " at " + address).orElse(", which lacks the listener");
+        return losesLargePackets(brokerId)
+                ? miss + " with large messages, although small ones pass. Check the MTU of both machines, and of the"
+                        + " network between them"
+                : miss + ", although that broker is active. Check the firewall between them, its advertised.listeners,"
+                        + " and their certificates and logins";
     }
 
     /**
@@ -85,8 +86,16 @@ public final class ReachWatch {
         turn.timers().at(turn.nowMs() + roundMs, nowMs -> check(turn, onChange));
         Map<Integer, Long> active = new TreeMap<>();
         others.get().forEach(broker -> active.put(broker.id(), broker.epoch()));
-        silences.endRound(active, answers::take);
-        active.keySet().stream().filter(silences::needsProbe).forEach(this::probe);
+        Set<Integer> stalled = new TreeSet<>();
+        silences.endRound(active, id -> {
+            Answers.Delivery delivery = answers.take(id);
+            if (delivery == Answers.Delivery.STALLED) {
+                stalled.add(id);
+            }
+            return delivery == Answers.Delivery.ENOUGH;
+        });
+        probes.retain(active.keySet());
+        probe(List.copyOf(active.keySet()), stalled);
         Map<Integer, Long> before = unreached;
         unreached = silences.unreached();
         if (!unreached.equals(before)) {
@@ -95,10 +104,15 @@ public final class ReachWatch {
         }
     }
 
-    private void probe(int brokerId) {
-        Optional<PeerAddress> address = addresses.apply(brokerId);
-        if (address.isPresent() && probed.add(brokerId)) {
-            probes.call(address.get(), probe, outcome -> probed.remove(brokerId));
+    /** Probes the silent brokers, and the one whose turn it is. A stall needs a large probe to end the silence. */
+    private void probe(List<Integer> active, Set<Integer> stalled) {
+        round++;
+        boolean hasTurn = round % ROUNDS_OF_TURN == 0 && !active.isEmpty();
+        int inTurn = hasTurn ? active.get((int) (round / ROUNDS_OF_TURN % active.size())) : -1;
+        for (int id : active) {
+            if (id == inTurn || silences.needsProbe(id)) {
+                addresses.apply(id).ifPresent(address -> probes.send(address, id == inTurn || stalled.contains(id)));
+            }
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * Counts the rounds in which each of the other active brokers has answered nothing. It counts no time, so a pause of
+ * Counts the rounds in which each of the other active brokers has not delivered. It counts no time, so a pause of
  * this process is held against nobody. A pure core, owned by the {@link ReachWatch}.
  */
 final class Silences {
@@ -23,13 +23,13 @@ final class Silences {
      * Ends a round. A broker that has just become active begins without silence.
      *
      * @param active the epochs of the other active brokers, by their ids
-     * @param hasAnswered takes the id of a broker, and is called once for each
+     * @param hasDelivered takes the id of a broker, and is called once for each
      */
-    void endRound(Map<Integer, Long> active, IntPredicate hasAnswered) {
+    void endRound(Map<Integer, Long> active, IntPredicate hasDelivered) {
         silences.keySet().retainAll(active.keySet());
         active.forEach((id, epoch) -> {
             Silence last = silences.get(id);
-            boolean goesOn = !hasAnswered.test(id) && last != null && last.brokerEpoch() == epoch;
+            boolean goesOn = !hasDelivered.test(id) && last != null && last.brokerEpoch() == epoch;
             silences.put(id, new Silence(epoch, goesOn ? Math.min(last.rounds() + 1, ROUNDS_UNTIL_UNREACHED) : 0));
         });
     }

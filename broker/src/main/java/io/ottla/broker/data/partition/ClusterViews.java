@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Holds the current {@link ClusterView}. One thread follows the metadata log and publishes each new view; any thread
@@ -25,6 +26,7 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     private final Consumer<TopicPartition> onLogWanted;
     private volatile ClusterView current;
 
+    private volatile IntPredicate losesLargePackets = brokerId -> false;
     private volatile boolean wasRegistered;
     /** Lets partitions with equal leaderships share one object, to save memory. Emptied when full. */
     private final Map<Leadership, Leadership> leaderships = new ConcurrentHashMap<>();
@@ -163,6 +165,16 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     @Override
     public boolean isActive(int brokerId) {
         return current.image().nodes().isActive(brokerId);
+    }
+
+    /** @param brokers takes the id of a broker, on any thread */
+    public void findLossOfLargePacketsBy(IntPredicate brokers) {
+        losesLargePackets = brokers;
+    }
+
+    @Override
+    public boolean losesLargePackets(int brokerId) {
+        return losesLargePackets.test(brokerId);
     }
 
     @Override

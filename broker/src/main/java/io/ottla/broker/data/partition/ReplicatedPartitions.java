@@ -73,7 +73,10 @@ public final class ReplicatedPartitions {
         long logEndOffset = partition.log().logEndOffset();
         replication.fetched(follower, endOffset, logEndOffset, turn.steadyMs());
         replication
-                .joins(follower.brokerId(), partition.highWatermark())
+                .joins(
+                        follower.brokerId(),
+                        partition.highWatermark(),
+                        partition.settings().minInSyncReplicas())
                 .ifPresent(change -> ask(partition, change, turn));
         boolean startChanges = replication.noteLogStart(follower, startOffset);
         if (partition.advance(turn.steadyMs()) || startChanges) {

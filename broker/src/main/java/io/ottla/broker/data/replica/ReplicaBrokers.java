@@ -13,6 +13,11 @@ public interface ReplicaBrokers {
     /** True if the broker may be in sync: it is registered, not fenced, and not shutting down. */
     boolean isActive(int brokerId);
 
+    /** True if the network between this broker and the other drops large packets. */
+    default boolean losesLargePackets(int brokerId) {
+        return false;
+    }
+
     /** False if the broker's data folder {@code directory} has failed or been replaced, according to the metadata. */
     boolean isOnline(int brokerId, Uuid directory);
 }

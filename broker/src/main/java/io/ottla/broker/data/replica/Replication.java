@@ -214,7 +214,7 @@ public final class Replication {
         }
         long reached = logEndOffset;
         for (Follower follower : followers) {
-            if (follower.logEndOffset() < reached && isAwaited(follower, logEndOffset, nowMs)) {
+            if (follower.logEndOffset() < reached && isAwaited(follower, logEndOffset, minInSync, nowMs)) {
                 reached = follower.logEndOffset();
             }
         }
@@ -226,10 +226,10 @@ public final class Replication {
      * follower joins the in-sync replicas only when it has all committed records. If the high watermark ran ahead of
      * the follower, the follower might never join.
      */
-    private boolean isAwaited(Follower follower, long logEndOffset, long nowMs) {
+    private boolean isAwaited(Follower follower, long logEndOffset, int minInSync, long nowMs) {
         return counts(follower.id())
                 || (follower.isCaughtUp(logEndOffset, nowMs, Math.min(lagMaxMs, JOINING_MAX_MS))
-                        && mayBeInSync(follower));
+                        && mayBeInSync(follower, minInSync));
     }
 
     private boolean counts(int replicaId) {
@@ -240,9 +240,12 @@ public final class Replication {
      * True if the follower may join the in-sync replicas once it has caught up. If its data folder has failed, one more
      * fetch may arrive late, and does not count. A follower that goes on fetching may join: its log is in another
      * folder than the metadata says.
+     *
+     * <p>A follower that loses large packets keeps up only until the next large batch. So it joins only if it is needed.
      */
-    private boolean mayBeInSync(Follower follower) {
+    private boolean mayBeInSync(Follower follower, int minInSync) {
         return isLive(follower)
+                && (inSync.size() < Math.max(2, minInSync) || !brokers.losesLargePackets(follower.id()))
                 && (follower.brokerEpoch() == ReplicaBrokers.NO_EPOCH
                         || follower.brokerEpoch() == brokers.epochOf(follower.id()));
     }
@@ -266,10 +269,10 @@ public final class Replication {
      *
      * @return the change to send to the controller now. It may be an earlier change that must be sent again
      */
-    public Optional<InSyncChange> joins(int replicaId, long highWatermark) {
+    public Optional<InSyncChange> joins(int replicaId, long highWatermark, int minInSync) {
         Follower follower = find(replicaId);
         boolean hasAll = follower.confirmReach(Math.max(highWatermark, epochStartOffset));
-        if (asked == null && !inSync.contains(replicaId) && hasAll && mayBeInSync(follower)) {
+        if (asked == null && !inSync.contains(replicaId) && hasAll && mayBeInSync(follower, minInSync)) {
             ask(inSync.union(ReplicaList.of(replicaId)));
         }
         return takeDue();

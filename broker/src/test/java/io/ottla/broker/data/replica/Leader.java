@@ -80,7 +80,7 @@ final class Leader implements ReplicaBrokers {
             return Optional.empty();
         }
         replication.fetched(follower, offset, logEndOffset, nowMs);
-        Optional<InSyncChange> change = replication.joins(follower.brokerId(), highWatermark);
+        Optional<InSyncChange> change = replication.joins(follower.brokerId(), highWatermark, minInSync);
         advance();
         return change;
     }

@@ -330,7 +330,7 @@ final class ReplicaCluster {
             }
             if (same == has.size()) {
                 replication.fetched(follower, same, log.size(), nowMs);
-                Optional<InSyncChange> change = replication.joins(from.id, highWatermark);
+                Optional<InSyncChange> change = replication.joins(from.id, highWatermark, minInSync);
                 change.ifPresent(this::ask);
                 advance();
             }

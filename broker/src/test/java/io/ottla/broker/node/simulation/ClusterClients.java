@@ -40,6 +40,7 @@ final class ClusterClients {
     private boolean writing = true;
     private int addresses;
     private boolean hasKeys;
+    private int paddingBytes;
 
     ClusterClients(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -53,6 +54,15 @@ final class ClusterClients {
     /** From now on, most records have one of a few keys, and batches are compressed. */
     void useKeys() {
         hasKeys = true;
+    }
+
+    /** Makes the next batches of the plain writers larger by this much. */
+    void padBatches(int bytes) {
+        paddingBytes = bytes;
+    }
+
+    int paddingBytes() {
+        return paddingBytes;
     }
 
     /** A batch for a writer. A sequence always gets the same key. */

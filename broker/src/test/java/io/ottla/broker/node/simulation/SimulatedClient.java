@@ -101,9 +101,19 @@ abstract class SimulatedClient {
         if (cluster.host(broker).brokerPort.isClosed()) {
             takes(request);
             rest();
-        } else {
+        } else if (!isStuckAt(broker)) {
             cluster.running(broker).ifPresent(there -> send(there, request));
         }
+    }
+
+    /** True if the network drops the client's requests to this broker for their size. */
+    private boolean isStuckAt(int broker) {
+        return cluster.network().isTooLarge(address, broker, () -> paddingBytes() + 1);
+    }
+
+    /** The bytes that make the next request larger than usual. */
+    int paddingBytes() {
+        return 0;
     }
 
     private void askForLeader() {
@@ -112,6 +122,7 @@ abstract class SimulatedClient {
             host.process()
                     .filter(node -> node.isServing()
                             && !node.isPaused()
+                            && !isStuckAt(node.id)
                             && cluster.network().isOpen(node.id, address))
                     .ifPresent(reached::add);
         }

@@ -82,6 +82,7 @@ final class SimulatedConnections implements PeerCalls {
         private final PeerCall<R> call;
         private final int version;
         private final Consumer<Outcome<R>> then;
+        private boolean isStuck;
 
         Pending(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
             this.node = node;
@@ -102,18 +103,28 @@ final class SimulatedConnections implements PeerCalls {
                     () -> back(this::broken));
             Optional<SimulatedListener> connected = port.accepting();
             network.later(call.timeoutMs(), () -> end(new Outcome.TimedOut<>()));
-            network.request(
-                    address,
-                    port.address,
-                    () -> port.connect(listener -> {
-                        if (listener.isEmpty()) {
-                            back(() -> end(new Outcome.Refused<>(CLOSED_PORT)));
-                        } else if (listener.equals(connected) || isAwaited()) {
-                            // Only over a connection that was open can a request arrive after its sender has given up.
-                            listener.get().receive(request);
-                        }
-                    }),
-                    this::broken);
+            Runnable arrival = () -> port.connect(listener -> {
+                if (listener.isEmpty()) {
+                    back(() -> end(new Outcome.Refused<>(CLOSED_PORT)));
+                } else if (listener.equals(connected) || isAwaited()) {
+                    // Only over a connection that was open can a request arrive after its sender has given up.
+                    listener.get().receive(request);
+                }
+            });
+            unlessStuck(
+                    network.isTooLarge(
+                            address, port.address, () -> request.body().size(version)),
+                    () -> network.request(address, port.address, arrival, this::broken));
+        }
+
+        /** A message that is too large holds up all later ones of its connection, until its call ends. */
+        private void unlessStuck(boolean isTooLarge, Runnable sending) {
+            isStuck = isTooLarge;
+            if (open.stream().anyMatch(other -> other.isStuck && other.node.equals(node))) {
+                network.hold(sending, this::broken);
+            } else if (!isTooLarge) {
+                sending.run();
+            }
         }
 
         private boolean isAwaited() {
@@ -127,14 +138,15 @@ final class SimulatedConnections implements PeerCalls {
         private void answer(ApiMessage response) {
             ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
             response.write(new WireWriter(bytes), version);
-            back(() -> {
+            Runnable arrival = () -> {
                 if (isAwaited()) {
                     if (call.api() == ApiKey.FETCH) {
                         fetched.put(node, bytes.array());
                     }
                     end(new Outcome.Answered<>(call.reader().read(new WireReader(bytes.flip()), version), version));
                 }
-            });
+            };
+            unlessStuck(network.isTooLarge(port.address, address, bytes::capacity), () -> back(arrival));
         }
 
         private void broken() {

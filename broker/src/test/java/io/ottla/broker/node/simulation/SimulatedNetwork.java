@@ -1,9 +1,12 @@
 package io.ottla.broker.node.simulation;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,6 +22,9 @@ final class SimulatedNetwork {
     private final Time time;
     private final Set<Link> cuts = new HashSet<>();
     private final Set<Link> blocks = new HashSet<>();
+
+    /** The size of the largest message that passes, for the links with a wrong MTU. */
+    private final Map<Link, Integer> bytesMax = new HashMap<>();
 
     /** What becomes of the messages that wait at a cut. */
     private final List<Runnable> whenMended = new ArrayList<>();
@@ -82,13 +88,24 @@ final class SimulatedNetwork {
         send(from, port, arrival, broken);
     }
 
-    private void hold(Runnable delivery, Runnable broken) {
+    /** Keeps a message back until the network is mended. */
+    void hold(Runnable delivery, Runnable broken) {
         whenMended.add(random.nextInt(4) == 0 ? delivery : broken);
     }
 
     /** Drops one node's requests to a port, as a firewall does. Calls in the other direction still get their answers. */
     void block(int from, int port) {
         blocks.add(new Link(from, port));
+    }
+
+    /** Drops the larger messages from one address to another, as a wrong MTU does. */
+    void narrow(int from, int to, int bytes) {
+        bytesMax.put(new Link(from, to), bytes);
+    }
+
+    boolean isTooLarge(int from, int to, IntSupplier bytes) {
+        Integer limit = bytesMax.isEmpty() ? null : bytesMax.get(new Link(from, to));
+        return limit != null && bytes.getAsInt() > limit;
     }
 
     /** True if messages pass from one address to another. */
@@ -114,6 +131,7 @@ final class SimulatedNetwork {
     void mend() {
         cuts.clear();
         blocks.clear();
+        bytesMax.clear();
         whenMended.forEach(time.events::execute);
         whenMended.clear();
     }

@@ -36,6 +36,7 @@ final class SimulatedWriter extends SimulatedClient {
 
     private int sequence;
     private int records = 1;
+    private int paddingBytes;
 
     SimulatedWriter(SimulatedCluster cluster, PartitionId partition) {
         super(cluster);
@@ -49,11 +50,17 @@ final class SimulatedWriter extends SimulatedClient {
     }
 
     @Override
+    int paddingBytes() {
+        return paddingBytes;
+    }
+
+    @Override
     void send(SimulatedProcess to, long request) {
         String[] values = new String[records];
         for (int i = 0; i < records; i++) {
             values[i] = "record " + (sequence + i) + " of " + producerId;
         }
+        values[0] += " ".repeat(paddingBytes);
         ProduceRequest produce = Requests.produceRequest(
                 -1,
                 "",
@@ -85,6 +92,7 @@ final class SimulatedWriter extends SimulatedClient {
         succeeded();
         sequence += records;
         records = 1 + cluster.random().nextInt(RECORDS_MAX);
+        paddingBytes = cluster.clients().paddingBytes();
     }
 
     /** Checks that the log has each acknowledged batch once, in order. The batch that is being sent may follow. */

@@ -45,6 +45,15 @@ public record LeaderReach(PartitionRegistration partition, BrokenLinks links, Se
         ReplicaList connected = partition.isr().filter(id -> !links.isBroken(id, partition.leader()));
         return connected.size() < Math.max(2, minIsr)
                 ? partition.isr()
-                : partition.isr().filter(id -> !links.isLasting(id, partition.leader(), nowMs));
+                : partition.isr().filter(id -> !isAtFault(id));
+    }
+
+    /** A follower needs no time for other reports if it alone misses the leader, and two brokers miss the follower. */
+    private boolean isAtFault(int follower) {
+        int leader = partition.leader();
+        return links.isLasting(follower, leader, nowMs)
+                || (links.isBroken(follower, leader)
+                        && links.countBrokenTo(leader) == 1
+                        && links.countBrokenTo(follower) >= 2);
     }
 }
