@@ -4,6 +4,7 @@ import io.ottla.broker.cli.mirror.MirrorCluster;
 import io.ottla.broker.cli.mirror.MirrorStart;
 import io.ottla.broker.cli.mirror.MirrorStatus;
 import io.ottla.broker.cli.mirror.Promotion;
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.MirrorPlan;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.ClientClock;
@@ -37,6 +38,7 @@ final class MirrorProgram extends ClientCommand {
     private static final String NOW = "--now";
     private static final String PREPARE = "--prepare";
     private static final String CANCEL = "--cancel";
+    private static final String ACCEPT = "--accept";
     private static final long QUIET_SECONDS = 10;
 
     /** A comma outside of braces and brackets, or a blank at an end of a name. */
@@ -118,7 +120,7 @@ final class MirrorProgram extends ClientCommand {
 
     private static CommandSpec promote() {
         return command(
-                        "Makes mirrors ordinary topics, once they have all records and offsets. After Ctrl-C, the same command goes on.",
+                        "Makes mirrors ordinary topics, once they have all records, offsets and settings. After Ctrl-C, the same command goes on.",
                         true)
                 .addOption(CommandLineModel.option(
                                 TOPIC, "NAME", "Topics, separated by commas; all of the source by default.")
@@ -133,6 +135,14 @@ final class MirrorProgram extends ClientCommand {
                         .type(Long.class)
                         .converters(MirrorProgram::seconds)
                         .build())
+                .addOption(CommandLineModel.option(
+                                ACCEPT, "NAME", "What may stay behind, as a refusal names it; separated by commas.")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .splitRegex(",")
+                        .converters(MirrorProgram::nameOfGap)
+                        .build())
+                .addOption(flag(DRY_RUN, "Only lists what has arrived and what is missing."))
                 .addOption(flag(NOW, "After a disaster: does not wait, and says what is lost."))
                 .addOption(
                         flag(PREPARE, "Only makes producers retry in place of an error, so that they can move first."))
@@ -168,6 +178,15 @@ final class MirrorProgram extends ClientCommand {
         }
     }
 
+    private static String nameOfGap(String text) {
+        if (Gap.Kind.in(text.strip()).isEmpty()) {
+            throw new TypeConversionException(
+                    "'" + text + "' is no name from a refusal, such as topic:orders; the kinds are "
+                            + Stream.of(Gap.Kind.values()).map(Gap.Kind::id).collect(Collectors.joining(", ")));
+        }
+        return text.strip();
+    }
+
     private static Long seconds(String text) {
         if (!text.matches("\\d{1,6}")) {
             throw new TypeConversionException("'" + text + "' is not a whole number of seconds");
@@ -187,8 +206,11 @@ final class MirrorProgram extends ClientCommand {
             MirrorCluster cluster = new MirrorCluster(connections, ClientClock.REAL);
             switch (parsed.commandSpec().name()) {
                 case "start" -> start(new MirrorStart(cluster, source.orElseThrow(), this::say), parsed);
-                case "promote" ->
-                    promote(new Promotion(cluster, source.orElseThrow(), topics(parsed), this::say), parsed);
+                case "promote" -> {
+                    Set<String> accepted = Set.copyOf(parsed.matchedOptionValue(ACCEPT, List.<String>of()));
+                    var order = new Promotion.Order(source.orElseThrow(), topics(parsed), accepted);
+                    promote(new Promotion(cluster, order, this::say), parsed);
+                }
                 default -> {
                     MirrorStatus status = MirrorStatus.of(cluster, source);
                     output.text(status.lines());
@@ -223,18 +245,19 @@ final class MirrorProgram extends ClientCommand {
     }
 
     private void promote(Promotion promotion, ParseResult parsed) throws IOException, InterruptedException {
-        List<String> ways = Stream.of(NOW, PREPARE, CANCEL)
+        List<String> ways = Stream.of(NOW, PREPARE, CANCEL, DRY_RUN)
                 .filter(way -> parsed.matchedOptionValue(way, false))
                 .toList();
         if (ways.size() + (parsed.hasMatchedOption(QUIET) ? 1 : 0) > 1) {
             throw new ParameterException(
                     parsed.commandSpec().commandLine(),
-                    "give only one of " + String.join(", ", NOW, PREPARE, CANCEL, QUIET));
+                    "give only one of " + String.join(", ", NOW, PREPARE, CANCEL, DRY_RUN, QUIET));
         }
         switch (ways.isEmpty() ? QUIET : ways.getFirst()) {
             case NOW -> promotion.now();
             case PREPARE -> promotion.prepare();
             case CANCEL -> promotion.cancel();
+            case DRY_RUN -> promotion.rehearse();
             default -> promotion.planned(parsed.matchedOptionValue(QUIET, QUIET_SECONDS) * 1000);
         }
         output.json(promotion::toJson);

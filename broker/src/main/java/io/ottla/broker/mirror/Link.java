@@ -106,14 +106,23 @@ final class Link {
                 environment.keeping().views().get().image().configs().ofCluster());
     }
 
+    /** Lets the next round take stock, if this broker runs the rounds. */
+    void renewStock() {
+        Optional.ofNullable(keeper).ifPresent(Keeper::renewStock);
+    }
+
     SourceReport report() {
+        return report(false);
+    }
+
+    SourceReport report(boolean withStock) {
         return new SourceReport(
                 source.name(),
                 choice().topics().orElse(""),
                 copiers.stream()
                         .flatMap(copier -> copier.snapshot().partitions().stream())
                         .toList(),
-                Optional.ofNullable(keeper).flatMap(Keeper::report));
+                Optional.ofNullable(keeper).flatMap(own -> own.report(withStock)));
     }
 
     /** Tries the source on a thread of its own, so that no round holds up the answer. */

@@ -85,8 +85,10 @@ public final class Mirrors implements OwnQuestion {
         Optional<MirrorPlan.Wish> wish = MirrorField.wishIn(ofRequest);
         if (wish.isEmpty()) {
             Predicate<String> seesTopic = topic -> access.sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+            MirrorField.Extras extras = seesAll ? MirrorField.extrasIn(ofRequest) : MirrorField.Extras.NONE;
+            extras.renewed().map(links::get).ifPresent(Link::renewStock);
             List<SourceReport> reports = links.values().stream()
-                    .map(link -> link.report().shown(seesTopic, seesAll))
+                    .map(link -> link.report(extras.withStock()).shown(seesTopic, seesAll))
                     .toList();
             return CompletableFuture.completedFuture(MirrorField.of(reports));
         }

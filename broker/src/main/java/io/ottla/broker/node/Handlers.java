@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -107,7 +108,7 @@ final class Handlers {
 
     private List<ApiHandler<?, ?>> discovery(NodeAddresses addresses) {
         Optional<AutoCreation> autoCreation = settings.broker().autoCreateTopics()
-                ? Optional.of(new AutoCreation(commands::createTopics, plannedTopics()))
+                ? Optional.of(new AutoCreation(commands::createTopics, plannedTopics(), namesOfMirrors()))
                 : Optional.empty();
         return DiscoveryHandlers.ofBroker(
                 controller::image,
@@ -115,6 +116,12 @@ final class Handlers {
                 autoCreation,
                 coordinatorTopics(settings, controller, commands),
                 settings.broker().maxRequestPartitions());
+    }
+
+    private Predicate<String> namesOfMirrors() {
+        return settings.configs().namesSources()
+                ? MirrorWiring.chosenNames(settings, controller::image)
+                : name -> false;
     }
 
     /** With the cluster's defaults, the registry's topic would lose its schemas. */

@@ -4,12 +4,14 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.MirrorSettings;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.mirror.ChosenNames;
 import io.ottla.broker.mirror.Mirrors;
 import io.ottla.broker.mirror.keep.Keeper;
 import io.ottla.broker.mirror.source.SourceCluster;
@@ -24,15 +26,21 @@ import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The copying from other clusters. Loaded only if the settings name a source. */
 final class MirrorWiring implements BrokerPart {
@@ -55,13 +63,31 @@ final class MirrorWiring implements BrokerPart {
         toOwnCluster =
                 others.map(any -> network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID)));
         toOwnCluster.ifPresent(peers -> node.parts().add("The connections of mirrors", peers::close));
+        List<MirrorSettings> sources =
+                MirrorSettings.of(node.settings().configs().given());
         var keeping = new Keeper.Environment(
-                service.views()::current, node.clockMs(), node.machine()::steadyMs, node.random());
+                service.views()::current, node.clockMs(), node.machine()::steadyMs, node.random(), usersAt(sources));
         mirrors = new Mirrors(
-                MirrorSettings.of(node.settings().configs().given()).stream()
-                        .map(this::sourceOf)
-                        .toList(),
+                sources.stream().map(this::sourceOf).toList(),
                 new Mirrors.Environment(service.partitions(), keeping, this::ownCluster, node.threads()::startWaiter));
+    }
+
+    static Predicate<String> chosenNames(Settings settings, Supplier<ClusterImage> images) {
+        return new ChosenNames(
+                MirrorSettings.of(settings.configs().given()).stream()
+                        .map(MirrorSettings::name)
+                        .toList(),
+                images);
+    }
+
+    private static Map<String, String> usersAt(List<MirrorSettings> sources) {
+        Map<String, String> users = new TreeMap<>();
+        for (MirrorSettings source : sources) {
+            if (source.security().login().orElse(null) instanceof PasswordLogin login) {
+                users.put(source.name(), login.user());
+            }
+        }
+        return users;
     }
 
     private SourceCluster sourceOf(MirrorSettings source) {

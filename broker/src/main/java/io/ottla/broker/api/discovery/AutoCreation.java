@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,21 +21,24 @@ import java.util.function.Supplier;
 public final class AutoCreation {
     private final TopicCreator creator;
     private final Map<String, Supplier<NewTopic>> planned;
+    private final Predicate<String> isKeptForMirror;
 
     /** @param planned the topics that have settings of their own, by their names */
-    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned) {
+    public AutoCreation(
+            TopicCreator creator, Map<String, Supplier<NewTopic>> planned, Predicate<String> isKeptForMirror) {
+        this.isKeptForMirror = isKeptForMirror;
         this.creator = creator;
         this.planned = planned;
     }
 
     /**
-     * Creates the topics. Internal topics are skipped without an error. Their coordinators create them.
+     * Creates the topics. Internal topics and the names of mirrors are skipped without an error: the brokers create them.
      *
      * @param done gets the errors by topic name, maybe on another thread. It is an error if a topic already exists
      */
     public void create(Collection<String> names, Consumer<Map<String, ApiError>> done) {
         List<NewTopic> topics = names.stream()
-                .filter(name -> !InternalTopics.contains(name))
+                .filter(name -> !InternalTopics.contains(name) && !isKeptForMirror.test(name))
                 .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
                 .toList();
         if (topics.isEmpty()) {

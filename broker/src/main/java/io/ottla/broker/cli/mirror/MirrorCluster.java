@@ -54,11 +54,15 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
     }
 
     Survey survey() throws IOException {
+        return survey(MirrorField.Extras.NONE);
+    }
+
+    Survey survey(MirrorField.Extras extras) throws IOException {
         MetadataResponse metadata = Topics.all(calls);
         Map<Integer, List<SourceReport>> byBroker = new TreeMap<>();
         for (var broker : metadata.brokers()) {
             try {
-                byBroker.put(broker.nodeId(), MirrorField.reports(calls.preferring(broker.nodeId())));
+                byBroker.put(broker.nodeId(), MirrorField.reports(calls.preferring(broker.nodeId()), extras));
             } catch (IOException silent) {
                 // Its partitions have no report.
             }

@@ -3,12 +3,12 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.MirrorPlan;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.report.SourceReport;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.Nodes;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 
 /** The command {@code ottla mirror start}. It checks the brokers and the source, and stores the user's choice. */
 public record MirrorStart(MirrorCluster cluster, String source, Consumer<String> say) {
-    private static final int NAMES_SHOWN_MAX = 20;
+    private static final int WARNINGS_MAX = 20;
 
     /** @param choice without a cluster id */
     public MirrorPlan run(MirrorChoice choice, boolean isDryRun) throws IOException, InterruptedException {
         int brokerId = checkBrokers();
-        var wish = new MirrorPlan.Wish(source, choice.topics().orElseThrow(), choice.acls());
+        var wish = new MirrorPlan.Wish(source, choice.topics().orElseThrow(), choice.groups(), choice.acls());
         MirrorPlan plan = MirrorField.plan(cluster.calls().preferring(brokerId), wish)
                 .orElseThrow(() -> new IOException("the user needs AlterConfigs on the cluster"));
         if (!plan.problems().isEmpty()) {
@@ -32,6 +32,7 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
         }
         describe(plan, wish);
         tellPromoted(plan);
+        warn(plan.warnings());
         if (isDryRun) {
             say.accept("Nothing was changed.");
             return plan;
@@ -44,7 +45,8 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                 Optional.of(plan.clusterId()));
         cluster.patiently(() -> cluster.configure(pinned.edits(source)));
         cluster.patiently(() -> awaitTopics(plan.topics().keySet()));
-        say.accept("The brokers copy now, and add new topics that match. 'ottla mirror status' shows the lag.");
+        say.accept(
+                "The brokers copy now, and add new topics that match. 'ottla mirror status' shows the lag, and what stays behind.");
         return plan;
     }
 
@@ -83,11 +85,19 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
             say.accept("The source " + source + " is the cluster " + plan.clusterId() + ". It has "
                     + Words.some(plan.topics().size(), "matching topic") + " with "
                     + Words.some(partitions, "partition") + ": "
-                    + shown(plan.topics().keySet()));
+                    + Names.shown(plan.topics().keySet()));
         }
         if (!plan.users().isEmpty()) {
             say.accept("Passwords cannot be copied. The ACLs name these users, who need a login here: "
                     + String.join(", ", plan.users()));
+        }
+    }
+
+    private void warn(List<String> warnings) {
+        warnings.stream().limit(WARNINGS_MAX).forEach(warning -> say.accept("Warning: " + warning));
+        if (warnings.size() > WARNINGS_MAX) {
+            say.accept(
+                    "There are " + Words.some(warnings.size() - WARNINGS_MAX, "more warning") + "; --json lists all.");
         }
     }
 
@@ -97,13 +107,9 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                 .map(MirrorCluster.Topic::name)
                 .toList();
         if (!promoted.isEmpty()) {
-            say.accept("These are promoted, and get no more records unless you delete them here: " + shown(promoted));
+            say.accept("These are promoted, and get no more records unless you delete them here: "
+                    + Names.shown(promoted));
         }
-    }
-
-    static String shown(Collection<String> names) {
-        String first = names.stream().limit(NAMES_SHOWN_MAX).map(Words::name).collect(Collectors.joining(", "));
-        return names.size() > NAMES_SHOWN_MAX ? first + ", and " + (names.size() - NAMES_SHOWN_MAX) + " more" : first;
     }
 
     private void awaitTopics(Set<String> wanted) throws IOException {
@@ -114,7 +120,7 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
             List<String> problems =
                     survey.keeper(source).map(KeeperReport::problems).orElse(List.of());
             throw new IOException("the choice is stored, and the brokers go on trying, but these topics are missing: "
-                    + shown(missing)
+                    + Names.shown(missing)
                     + problems.stream()
                             .findFirst()
                             .map(first -> ". They say: " + first)

@@ -1,9 +1,12 @@
 package io.ottla.broker.cli.mirror;
 
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.MirrorSums;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.json.JsonObject;
@@ -17,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The answer of {@code ottla mirror status}: the state of each source and of its topics. */
 public final class MirrorStatus {
@@ -35,7 +40,7 @@ public final class MirrorStatus {
 
     /** @param source empty for all */
     public static MirrorStatus of(MirrorCluster cluster, Optional<String> source) throws IOException {
-        MirrorStatus status = new MirrorStatus(cluster.topics(), cluster.survey());
+        MirrorStatus status = new MirrorStatus(cluster.topics(), cluster.survey(MirrorField.Extras.STOCK));
         if (source.isPresent() && !status.bySource.containsKey(source.get())) {
             throw new IOException("the cluster has no source named " + source.get());
         }
@@ -77,14 +82,28 @@ public final class MirrorStatus {
                     + keeper.map(MirrorStatus::ageOfOffsets).orElse(""));
             lines.addAll(
                     table(source, topics, keeper.map(KeeperReport::leftRecords).orElse(Map.of())));
-            keeper.map(KeeperReport::problems).orElse(List.of()).forEach(problem -> lines.add("  Problem: " + problem));
+            keeper.map(MirrorStatus::problems).orElse(List.of()).forEach(problem -> lines.add("  " + problem));
         });
         return lines;
     }
 
+    /** Some problems are gaps too, and are then shown with their advice. */
+    private static List<String> problems(KeeperReport keeper) {
+        List<Gap> gaps = keeper.stock().orElse(Stock.NONE).gaps();
+        Set<String> ofGaps = gaps.stream().map(Gap::sentence).collect(Collectors.toSet());
+        Stream<String> others = keeper.problems().stream().filter(problem -> !ofGaps.contains(problem));
+        return Stream.concat(others.map(problem -> "Problem: " + problem), StockLines.missing("Problem", gaps).stream())
+                .toList();
+    }
+
     static String ageOfOffsets(KeeperReport keeper) {
-        return keeper.roundAgeMs() < 0
-                ? " The age of the groups' offsets is unknown."
+        if (keeper.roundAgeMs() < 0) {
+            return " The age of the groups' offsets is unknown.";
+        }
+        boolean mayLackGroups = keeper.stock().orElse(Stock.NONE).gaps().stream()
+                .anyMatch(gap -> gap.kind().equals(Gap.Kind.HIDDEN_GROUPS.id()));
+        return mayLackGroups
+                ? " The offsets of hidden groups are not copied."
                 : " The groups' offsets are " + Words.span(keeper.roundAgeMs()) + " old.";
     }
 
@@ -141,12 +160,17 @@ public final class MirrorStatus {
     public JsonObject toJson() {
         return new JsonObject().put("sources", bySource.keySet(), source -> {
             KeeperReport keeper = survey.keeper(source).orElse(KeeperReport.BEFORE_FIRST_ROUND);
+            Stock stock = keeper.stock().orElse(Stock.NONE);
             return new JsonObject()
                     .put("name", source)
                     .put("pattern", patternOf(source).orElse(null))
                     .putKnown("offsetsAgeMs", keeper.roundAgeMs())
                     .putTexts("activeGroups", keeper.activeGroups())
                     .putTexts("problems", keeper.problems())
+                    .put("missing", stock.gaps(), Gap::toJson)
+                    .putTexts(
+                            "notes",
+                            stock.remarks().stream().map(Stock.Entry::text).toList())
                     .put(
                             "topics",
                             bySource.get(source),

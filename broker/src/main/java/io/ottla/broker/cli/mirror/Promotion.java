@@ -1,6 +1,8 @@
 package io.ottla.broker.cli.mirror;
 
 import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Words;
@@ -24,34 +26,80 @@ public final class Promotion {
     /** The topics' keys are read again after this time. */
     private static final long TOPICS_EVERY_MS = 2_000;
 
+    private static final String HELD =
+            "The topics are not promoted, and producers that have moved are held until they are, or until --cancel.";
+
     private final MirrorCluster cluster;
     private final ClientClock clock;
     private final String source;
     private final Set<String> named;
     private final Consumer<String> say;
+    private final Stocktaking stock;
     private final Set<String> changed = new TreeSet<>();
     private List<PartitionReport> lastReports = List.of();
     private KeeperReport lastRound = KeeperReport.BEFORE_FIRST_ROUND;
     private String told = "";
     private long toldMs;
+    private boolean hasSeenStock;
 
-    /** @param named the topics; empty for all of the source */
-    public Promotion(MirrorCluster cluster, String source, Set<String> named, Consumer<String> say) {
-        this.cluster = cluster;
-        this.clock = cluster.clock();
-        this.source = source;
-        this.named = named;
-        this.say = say;
+    /**
+     * The operator's wish.
+     *
+     * @param topics empty for all of the source
+     * @param accepted the names of the gaps that may stay, or of their kinds
+     */
+    public record Order(String source, Set<String> topics, Set<String> accepted) {
+        boolean isWhole() {
+            return topics.isEmpty();
+        }
     }
 
-    /** Makes producers wait in place of an error, so that they can move before the promotion. */
+    public Promotion(MirrorCluster cluster, Order order, Consumer<String> say) {
+        this.cluster = cluster;
+        this.clock = cluster.clock();
+        this.source = order.source();
+        this.named = order.topics();
+        this.say = say;
+        this.stock = new Stocktaking(cluster, order, say);
+    }
+
+    /** Takes stock, and refuses where a planned promotion would. Changes nothing. */
+    public void rehearse() throws IOException, InterruptedException {
+        check();
+        if (!open().isEmpty() && !takeStock()) {
+            throw new RefusedException("no stock could be taken; 'ottla mirror status' shows the problems");
+        }
+        say.accept("Nothing was changed.");
+    }
+
+    /** Returns false if the brokers cannot take stock at present. */
+    private boolean takeStock() throws IOException, InterruptedException {
+        Survey survey = stock.awaitFresh();
+        boolean isFresh = stock.isFresh(survey, clock.steadyMs());
+        List<MirrorCluster.Topic> topics = open();
+        if (isFresh) {
+            stock.check(survey, topics, "Nothing was changed.");
+        }
+        stock.tell(survey, topics);
+        return isFresh;
+    }
+
+    /**
+     * Makes producers wait in place of an error, so that they can move before the promotion. It goes on without a stock,
+     * since {@link #now} may follow.
+     */
     public void prepare() throws IOException, InterruptedException {
+        check();
+        if (!open().isEmpty()) {
+            takeStock();
+        }
         moveAll(TopicMirror.State.PROMOTING);
         say.accept("Producers of " + Words.some(changed.size(), "topic")
                 + " are told to retry now. Move them, and promote" + " before their delivery.timeout.ms has passed.");
     }
 
     public void cancel() throws IOException, InterruptedException {
+        check();
         moveAll(TopicMirror.State.COPYING);
         say.accept(
                 changed.isEmpty()
@@ -61,7 +109,6 @@ public final class Promotion {
     }
 
     private void moveAll(TopicMirror.State state) throws IOException, InterruptedException {
-        check();
         cluster.patiently(() -> move(open(), state));
     }
 
@@ -72,8 +119,9 @@ public final class Promotion {
         cluster.patiently(() -> {
             List<MirrorCluster.Topic> topics = open();
             if (!topics.isEmpty() && lastReports.isEmpty()) {
-                Survey survey = cluster.survey();
+                Survey survey = cluster.survey(MirrorField.Extras.STOCK);
                 remember(survey, topics);
+                stock.tellLast(survey, topics);
                 Losses.of(topics, survey, source, clock.nowMs()).forEach(say);
             }
             move(topics, TopicMirror.State.PROMOTED);
@@ -96,7 +144,7 @@ public final class Promotion {
             }
         }
         if (!lastRound.activeGroups().isEmpty()) {
-            say.accept("These groups still have members at the source: " + MirrorStart.shown(lastRound.activeGroups())
+            say.accept("These groups still have members at the source: " + Names.shown(lastRound.activeGroups())
                     + ". Their offsets are copied until they have members here.");
         }
         tellEnd();
@@ -106,6 +154,7 @@ public final class Promotion {
     private boolean advance(Readiness readiness, long quietMs) throws IOException, InterruptedException {
         List<MirrorCluster.Topic> topics = openBesidesChanged();
         if (topics.isEmpty()) {
+            checkChoice();
             endChoice();
             // The brokers may have added a topic meanwhile.
             return openBesidesChanged().isEmpty();
@@ -120,17 +169,37 @@ public final class Promotion {
                 + topics.stream().mapToLong(MirrorCluster.Topic::delayMs).max().orElseThrow();
         for (long endMs = clock.steadyMs() + TOPICS_EVERY_MS; clock.steadyMs() < endMs; ) {
             long askedMs = clock.steadyMs();
-            Survey survey = cluster.survey();
+            boolean wantsStock = !hasSeenStock || readiness.isQuiet();
+            Survey survey = cluster.survey(wantsStock ? MirrorField.Extras.renewing(source) : MirrorField.Extras.NONE);
             Optional<String> obstacle = readiness.obstacle(survey, namesOf(topics), waitMs, askedMs, clock.steadyMs());
-            if (obstacle.isEmpty()) {
+            if (stock.isFresh(survey, askedMs)) {
+                hasSeenStock = true;
+                stock.check(survey, topics, HELD);
+            }
+            if (obstacle.isEmpty() && wantsStock) {
                 remember(survey, topics);
+                stock.tell(survey, topics);
                 move(topics, TopicMirror.State.PROMOTED);
                 return false;
             }
-            tellWait(obstacle.get());
+            obstacle.ifPresent(this::tellWait);
             clock.sleep(MirrorCluster.POLL_MS);
         }
         return false;
+    }
+
+    /** After promotions of single topics, a chosen topic may still lack its mirror. */
+    private void checkChoice() throws IOException, InterruptedException {
+        if (named.isEmpty()
+                && changed.isEmpty()
+                && cluster.survey()
+                        .of(source)
+                        .anyMatch(report -> !report.pattern().isEmpty())) {
+            Survey survey = stock.awaitFresh();
+            if (stock.isFresh(survey, clock.steadyMs())) {
+                stock.check(survey, List.of(), "Nothing was changed.");
+            }
+        }
     }
 
     private void check() throws IOException {
@@ -199,16 +268,16 @@ public final class Promotion {
         say.accept(
                 changed.isEmpty()
                         ? "All topics are promoted."
-                        : "Promoted " + Words.some(changed.size(), "topic") + ": " + MirrorStart.shown(changed)
+                        : "Promoted " + Words.some(changed.size(), "topic") + ": " + Names.shown(changed)
                                 + ". Clients can write here now.");
     }
 
     /** The topics that this run has changed, and their state just before a promotion. */
     public JsonObject toJson() {
-        return new JsonObject()
+        return stock.addTo(new JsonObject()
                 .putTexts("topics", changed)
                 .put("partitions", lastReports, PartitionReport::toJson)
                 .putKnown("offsetsAgeMs", lastRound.roundAgeMs())
-                .putTexts("activeGroups", lastRound.activeGroups());
+                .putTexts("activeGroups", lastRound.activeGroups()));
     }
 }

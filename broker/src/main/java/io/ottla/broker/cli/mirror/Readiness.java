@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Decides when a planned promotion loses nothing. A client cannot fence the source, so its ends must have stood still
- * for a while. A round of the keeper after that confirms them, and copies the last offsets. Pure.
+ * for a while. A round of the keeper after that confirms them, copies the last offsets and settings, and takes stock. Pure.
  */
 final class Readiness {
     /** An idle partition's end is confirmed about twice a second. */
@@ -21,11 +21,17 @@ final class Readiness {
     private final boolean isWhole;
     private Map<TopicPartition, Long> ends = Map.of();
     private long quietSinceMs;
+    private boolean isQuiet;
 
     /** @param isWhole true if topics that are new at the source must be waited for */
     Readiness(String source, boolean isWhole) {
         this.source = source;
         this.isWhole = isWhole;
+    }
+
+    /** True if the last survey has found all records here, so that only the last round is awaited. */
+    boolean isQuiet() {
+        return isQuiet;
     }
 
     /**
@@ -53,7 +59,8 @@ final class Readiness {
             ends = seen;
             quietSinceMs = nowMs;
         }
-        if (first.isPresent() || askedMs - quietSinceMs < quietMs) {
+        isQuiet = first.isEmpty() && askedMs - quietSinceMs >= quietMs;
+        if (!isQuiet) {
             return first.or(() -> Optional.of("the source's ends must stand still for " + Words.span(quietMs)));
         }
         return obstacleIn(survey.keeper(source), topics, askedMs - quietSinceMs - quietMs);
@@ -82,6 +89,11 @@ final class Readiness {
         return keeper.get().unsettledTopics().stream()
                 .filter(topic -> isWhole || topics.contains(topic))
                 .findFirst()
-                .map(topic -> topic + " is not yet like its source" + problem);
+                .map(topic -> topic + " is not yet like its source" + problem)
+                .or(() -> keeper.get()
+                        .stock()
+                        .filter(stock -> !stock.isWithin(roundAgeMaxMs)
+                                || !Set.copyOf(stock.topics()).containsAll(topics))
+                        .map(outdated -> "the brokers take stock" + problem));
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
@@ -53,6 +54,11 @@ record Survey(MetadataResponse metadata, Map<Integer, List<SourceReport>> byBrok
                 .flatMap(report -> report.keeper().stream())
                 .min(Comparator.comparingLong(
                         report -> report.roundAgeMs() < 0 ? Long.MAX_VALUE : report.roundAgeMs()));
+    }
+
+    /** Empty unless the survey has asked for it, and a broker takes stock for this user. */
+    Optional<Stock> stock(String source) {
+        return keeper(source).flatMap(KeeperReport::stock);
     }
 
     static String whyUnreported(String source) {

@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.CreateAclsResponse;
 import io.ottla.wire.message.DescribeAclsRequest;
@@ -26,7 +27,29 @@ final class AclCopies {
 
     private AclCopies() {}
 
-    static void copy(Round round, Collection<String> topics) throws IOException {
+    /** Copies the ACLs that the present mirrors lack, if the user has chosen that. */
+    static void refresh(Round round) {
+        if (areChosen(round)) {
+            tryCopy(round, round.followedTopics());
+        }
+    }
+
+    static boolean areChosen(Round round) {
+        return round.choice.acls() && round.choice.topics().isPresent();
+    }
+
+    /** Returns false after an error, which it notes as a problem. */
+    static boolean tryCopy(Round round, Collection<String> topics) {
+        try {
+            copy(round, topics);
+            return true;
+        } catch (IOException e) {
+            round.problem(e.getMessage());
+            return false;
+        }
+    }
+
+    private static void copy(Round round, Collection<String> topics) throws IOException {
         Set<CreateAclsRequest.AclCreation> missing = new LinkedHashSet<>(ofSource(round.source, topics));
         missing.removeAll(Set.copyOf(all(round.own, "here")));
         for (var some : Parts.ofAtMost(ACLS_OF_REQUEST_MAX, List.copyOf(missing))) {
@@ -39,11 +62,16 @@ final class AclCopies {
         }
     }
 
-    /** Rights on the source's cluster and tokens stay there. */
     static List<CreateAclsRequest.AclCreation> ofSource(BrokerCalls source, Collection<String> topics)
             throws IOException {
+        return concerning(all(source, "at the source"), topics);
+    }
+
+    /** Rights on the source's cluster and tokens stay there. */
+    static List<CreateAclsRequest.AclCreation> concerning(
+            List<CreateAclsRequest.AclCreation> all, Collection<String> topics) {
         NavigableSet<String> sorted = new TreeSet<>(topics);
-        return all(source, "at the source").stream()
+        return all.stream()
                 .filter(acl -> acl.resourceType() == ResourceKind.GROUP.code()
                         || acl.resourceType() == ResourceKind.TRANSACTIONAL_ID.code()
                         || (acl.resourceType() == ResourceKind.TOPIC.code() && concerns(acl, sorted)))
@@ -60,6 +88,19 @@ final class AclCopies {
     }
 
     static List<CreateAclsRequest.AclCreation> all(BrokerCalls brokers, String where) throws IOException {
+        return read(brokers).orThrow(reply -> "cannot read the ACLs " + where + ": " + reply.reason());
+    }
+
+    /** Like {@link #read}, for a cluster that may lack the request. Some services close the connection then. */
+    static Reply<List<CreateAclsRequest.AclCreation>> tryRead(BrokerCalls brokers) {
+        try {
+            return read(brokers);
+        } catch (IOException e) {
+            return new Reply<>(List.of(), ErrorCode.UNKNOWN_SERVER_ERROR, e.getMessage());
+        }
+    }
+
+    private static Reply<List<CreateAclsRequest.AclCreation>> read(BrokerCalls brokers) throws IOException {
         var request = new DescribeAclsRequest()
                 .resourceTypeFilter(ANY)
                 .resourceNameFilter(null)
@@ -69,8 +110,6 @@ final class AclCopies {
                 .operation(ANY)
                 .permissionType(ANY);
         var answer = brokers.ask(BrokerCalls.ANY, request, DescribeAclsResponse.class);
-        Reply.of(answer.errorCode(), answer.errorMessage())
-                .orThrow(reply -> "cannot read the ACLs " + where + ": " + reply.reason());
         List<CreateAclsRequest.AclCreation> acls = new ArrayList<>();
         for (var resource : answer.resources()) {
             resource.acls()
@@ -83,6 +122,6 @@ final class AclCopies {
                             .operation(acl.operation())
                             .permissionType(acl.permissionType())));
         }
-        return acls;
+        return Reply.of(acls, answer.errorCode(), answer.errorMessage());
     }
 }

@@ -2,7 +2,9 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -15,11 +17,12 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ConfigsImage;
 import io.ottla.controller.image.NodesImage;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -35,7 +38,7 @@ public final class Keeper {
     private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
     private static final long ROUND_MS = 5_000;
 
-    /** Settings and ACLs are many, and seldom change. */
+    /** Settings and ACLs are many, and seldom change. The round that copies them also takes stock. */
     private static final long SETTINGS_MS = 30_000;
 
     private final String name;
@@ -43,6 +46,7 @@ public final class Keeper {
     private final BrokerCalls own;
     private final Environment environment;
     private OffsetCopies offsets = new OffsetCopies();
+    private GroupSettings groupSettings = new GroupSettings();
     private Orders orders;
     private long roundDueMs;
     private long settingsDueMs;
@@ -51,24 +55,40 @@ public final class Keeper {
     /** Null while another broker has this job. */
     private volatile Found found;
 
-    /** The parts of a broker that its keepers use. */
+    /** Null until a round has taken stock. */
+    private volatile Taken taken;
+
+    private final AtomicBoolean isStockWanted = new AtomicBoolean();
+
+    /**
+     * The parts of a broker that its keepers use.
+     *
+     * @param users for each source that asks for a password, the name with which the brokers log in
+     */
     public record Environment(
-            Supplier<ClusterView> views, LongSupplier nowMs, LongSupplier steadyMs, RandomGenerator random) {}
+            Supplier<ClusterView> views,
+            LongSupplier nowMs,
+            LongSupplier steadyMs,
+            RandomGenerator random,
+            Map<String, String> users) {}
 
     /** The user's orders in one image of the settings. */
-    private record Orders(ConfigsImage configs, MirrorChoice choice, boolean hasMirrors, boolean isPromoting) {
+    private record Orders(ConfigsImage configs, MirrorChoice choice, Set<String> mirrors, boolean isPromoting) {
         static Orders of(String name, ClusterView view) {
-            Collection<TopicMirror> mirrors = Round.mirrorsOf(name, view).values();
+            Map<String, TopicMirror> mirrors = Round.mirrorsOf(name, view);
             return new Orders(
                     view.image().configs(),
                     MirrorChoice.of(name, view.image().configs().ofCluster()),
-                    !mirrors.isEmpty(),
-                    mirrors.stream().anyMatch(mirror -> mirror.state() == TopicMirror.State.PROMOTING));
+                    mirrors.keySet(),
+                    mirrors.values().stream().anyMatch(mirror -> mirror.state() == TopicMirror.State.PROMOTING));
         }
     }
 
     /** @param begunMs the beginning of the last complete round, by the steady clock */
     private record Found(KeeperReport report, OptionalLong begunMs) {}
+
+    /** @param begunMs the beginning of the round that took the stock, by the steady clock */
+    private record Taken(Stock stock, long begunMs) {}
 
     /** @param own asks this cluster, in this broker's name */
     public Keeper(String name, SourceCalls source, BrokerCalls own, Environment environment) {
@@ -78,13 +98,26 @@ public final class Keeper {
         this.environment = environment;
     }
 
-    public Optional<KeeperReport> report() {
+    public Optional<KeeperReport> report(boolean withStock) {
         return Optional.ofNullable(found)
                 .map(last -> last.begunMs().isPresent()
-                        ? last.report()
-                                .aged(environment.steadyMs().getAsLong()
-                                        - last.begunMs().getAsLong())
-                        : last.report());
+                        ? last.report().aged(ageOf(last.begunMs().getAsLong()))
+                        : last.report())
+                .map(report -> withStock ? report.with(stock()) : report);
+    }
+
+    private Stock stock() {
+        Taken last = taken;
+        return last == null ? Stock.NONE : last.stock().aged(ageOf(last.begunMs()));
+    }
+
+    private long ageOf(long steadyMs) {
+        return environment.steadyMs().getAsLong() - steadyMs;
+    }
+
+    /** Makes the next {@link #tick} run a round that takes stock. Any thread may call it. */
+    public void renewStock() {
+        isStockWanted.set(true);
     }
 
     /** @param stops the partitions that this broker has stopped, with the reasons that their topics' keys lack */
@@ -93,12 +126,15 @@ public final class Keeper {
         stops.forEach((partition, reason) -> store(partition, reason, view));
         long nowMs = environment.steadyMs().getAsLong();
         read(view, nowMs);
-        if (!isChosen(view) || (!orders.hasMirrors() && orders.choice().topics().isEmpty())) {
-            offsets = found == null ? offsets : new OffsetCopies();
-            found = null;
+        if (!isChosen(view)
+                || (orders.mirrors().isEmpty() && orders.choice().topics().isEmpty())) {
+            resign();
             return;
         }
         found = found == null ? new Found(KeeperReport.BEFORE_FIRST_ROUND, OptionalLong.empty()) : found;
+        if (isStockWanted.getAndSet(false)) {
+            hurry(nowMs);
+        }
         if (nowMs >= roundDueMs || orders.isPromoting()) {
             roundDueMs = nowMs + ROUND_MS;
             List<String> told = found.report().problems();
@@ -109,6 +145,22 @@ public final class Keeper {
         }
     }
 
+    /** Forgets all that another broker may change from now on. */
+    private void resign() {
+        if (found != null) {
+            offsets = new OffsetCopies();
+            groupSettings = new GroupSettings();
+            found = null;
+            taken = null;
+            settingsDueMs = Long.MIN_VALUE;
+        }
+    }
+
+    private void hurry(long nowMs) {
+        roundDueMs = nowMs;
+        settingsDueMs = nowMs;
+    }
+
     // The image is immutable, so the same object has the same settings.
     @SuppressWarnings("ReferenceEquality")
     private void read(ClusterView view, long nowMs) {
@@ -117,9 +169,9 @@ public final class Keeper {
             orders = Orders.of(name, view);
             if (before == null
                     || !before.choice().equals(orders.choice())
+                    || !before.mirrors().equals(orders.mirrors())
                     || before.isPromoting() != orders.isPromoting()) {
-                roundDueMs = nowMs;
-                settingsDueMs = nowMs;
+                hurry(nowMs);
             }
         }
     }
@@ -142,34 +194,45 @@ public final class Keeper {
             TopicCopies topics = new TopicCopies(
                     round, environment.random(), environment.nowMs().getAsLong());
             topics.addMissing();
-            offsets.copy(round, begunMs);
+            SourceGroups groups = SourceGroups.read(round);
+            offsets.copy(round, groups.all(), begunMs);
             if (begunMs >= settingsDueMs) {
-                copySettings(new Round(name, view, own, source, round.metadata));
-                settingsDueMs = begunMs + (problemsOfSettings.isEmpty() ? SETTINGS_MS : ROUND_MS);
+                takeStock(round.withoutProblems(), groups, begunMs);
             }
             problemsOfSettings.forEach(round::problem);
+            stock().gaps().stream().filter(Gap::isFault).forEach(gap -> round.problem(gap.sentence()));
             KeeperReport report = new KeeperReport(
                     0,
                     List.copyOf(round.unsettledTopics),
                     List.copyOf(round.activeGroups),
                     round.leftRecords,
-                    round.problems());
+                    round.problems(),
+                    Optional.empty());
             return new Found(report, OptionalLong.of(begunMs));
         } catch (IOException | PatternSyntaxException e) {
             return new Found(found.report().with(List.of(e.getMessage())), found.begunMs());
         }
     }
 
-    private void copySettings(Round round) {
+    /** Copies the settings and the ACLs, and looks for all that has stayed behind. */
+    private void takeStock(Round round, SourceGroups groups, long begunMs) {
         try {
+            AclCopies.refresh(round);
             new TopicCopies(round, environment.random(), environment.nowMs().getAsLong()).copySettings();
-            if (round.choice.acls() && round.choice.topics().isPresent()) {
-                AclCopies.copy(round, round.followedTopics());
-            }
+            Map<String, String> deadLetterTopics = groupSettings.copy(round, groups);
+            new LeftTopics(round, groups).find(deadLetterTopics);
+            HiddenNames hidden = HiddenNames.of(round);
+            hidden.findAll(round.choice, round.followedTopics());
+            hidden.findChangelogs(groups.all());
+            new LeftAccess(round, Optional.ofNullable(environment.users().get(name))).find(hidden.acls());
         } catch (IOException e) {
             round.problem(e.getMessage());
+            round.findings.doubt();
         }
         problemsOfSettings = round.problems();
+        Optional<Stock> stock = round.findings.toStock(round.followedTopics());
+        stock.ifPresent(complete -> taken = new Taken(complete, begunMs));
+        settingsDueMs = begunMs + (stock.isPresent() && problemsOfSettings.isEmpty() ? SETTINGS_MS : ROUND_MS);
     }
 
     /** A later leader might no longer see the cause, once the source has deleted the records that differ. */

@@ -1,7 +1,9 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.StopReason;
+import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
@@ -9,11 +11,12 @@ import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset never passes the
@@ -29,35 +32,67 @@ final class OffsetCopies {
     /** The last round in which the source had each group. One that is gone may return with lower offsets. */
     private final Map<String, Long> seenMs = new HashMap<>();
 
+    private final FinishedJobs finishedJobs = new FinishedJobs();
     private long renewedMs;
 
-    private record Copied(long next, TopicMirror.State state) {}
+    /** @param skipped the number of offsets by which the group had read further here */
+    private record Copied(long next, TopicMirror.State state, long skipped) {}
 
-    void copy(Round round, long steadyMs) {
-        List<SourceGroups.Group> groups = SourceGroups.read(round);
+    /** @param groups read in this round */
+    void copy(Round round, List<SourceGroups.Group> groups, long steadyMs) {
         Map<TopicPartition, Long> ends = new LogEnds(round).compare();
+        finishedJobs.begin(round, ends);
         boolean renews = steadyMs - renewedMs >= RENEWAL_MS;
         renewedMs = renews ? steadyMs : renewedMs;
         forgetExpired(round, steadyMs);
         for (SourceGroups.Group group : groups) {
-            Map<ReplicaId, Copied> known = copied.computeIfAbsent(group.id(), any -> new HashMap<>());
-            seenMs.put(group.id(), steadyMs);
-            List<GroupOffsets.Offset> due = group.offsets().stream()
-                    .filter(offset -> ends.containsKey(offset.partition()) && !hasDiverged(offset, round))
-                    .map(offset -> capped(offset, ends.get(offset.partition())))
-                    .filter(offset -> isDue(offset, known.get(idOf(offset)), renews, round))
-                    .toList();
-            try {
-                if (!due.isEmpty() && store(group, due, known, round)) {
-                    due.forEach(offset -> known.put(
-                            idOf(offset),
-                            new Copied(offset.next(), mirrorOf(offset, round).state())));
-                }
-            } catch (IOException e) {
-                round.problem("cannot copy the offsets of the group " + group.id() + ": " + e.getMessage());
-                due.forEach(
-                        offset -> round.unsettledTopics.add(offset.partition().topic()));
+            if (!group.rows().isEmpty()) {
+                seenMs.put(group.id(), steadyMs);
+                copy(group, offsetsOf(group, ends, round), renews, round);
             }
+        }
+    }
+
+    /** The offsets that the group is to have here. */
+    private List<GroupOffsets.Offset> offsetsOf(SourceGroups.Group group, Map<TopicPartition, Long> ends, Round round) {
+        List<GroupOffsets.Row> rows = group.rows().stream()
+                .filter(row -> ends.containsKey(row.offset().partition()) && !hasDiverged(row.offset(), round))
+                .toList();
+        Stream<GroupOffsets.Offset> offsets = group.isShare()
+                ? finishedJobs.startsOf(group.id(), rows, round).stream()
+                : rows.stream().map(GroupOffsets.Row::offset);
+        return offsets.map(offset -> capped(offset, ends.get(offset.partition())))
+                .toList();
+    }
+
+    private void copy(SourceGroups.Group group, List<GroupOffsets.Offset> offsets, boolean renews, Round round) {
+        Map<ReplicaId, Copied> known = copied.computeIfAbsent(group.id(), any -> new HashMap<>());
+        List<GroupOffsets.Offset> due = offsets.stream()
+                .filter(offset -> isDue(offset, known.get(idOf(offset)), renews, round))
+                .toList();
+        try {
+            if ((due.isEmpty() || store(group, due, known, round))
+                    && !group.topics().isEmpty()) {
+                round.findings.offsetsArrived(group.id(), group.topics());
+                noteSkipped(group, offsets, known, round);
+            }
+        } catch (IOException e) {
+            round.problem("cannot copy the offsets of the group " + group.id() + ": " + e.getMessage());
+            due.forEach(offset -> round.unsettledTopics.add(offset.partition().topic()));
+        }
+    }
+
+    private static void noteSkipped(
+            SourceGroups.Group group, List<GroupOffsets.Offset> offsets, Map<ReplicaId, Copied> known, Round round) {
+        long skipped = offsets.stream()
+                .filter(offset -> !isPromoted(offset, round))
+                .mapToLong(offset -> known.get(idOf(offset)).skipped())
+                .sum();
+        if (skipped > 0) {
+            round.findings.remark(
+                    group.topics(),
+                    "the group " + group.id() + " has read " + Words.some(skipped, "record")
+                            + " more here than at the source, and is not set back");
         }
     }
 
@@ -113,39 +148,60 @@ final class OffsetCopies {
                     .filter(offset -> offset.next() >= 0)
                     .forEach(offset -> own.put(idOf(offset), offset.next()));
         }
-        List<GroupOffsets.Offset> changed = new ArrayList<>();
+        List<GroupOffsets.Offset> changed = due.stream()
+                .filter(offset -> replaces(offset, own.get(idOf(offset)), known.get(idOf(offset)), group, round))
+                .toList();
+        if (!changed.isEmpty()) {
+            GroupOffsets.Stored stored = here.store(changed);
+            if (stored.hasMembers()) {
+                noteMembers(group, changed, own.keySet(), round);
+                return false;
+            }
+            stored.whole().orThrow(Reply::reason);
+            for (Reply<Void> outcome : stored.partitions()) {
+                outcome.orThrow(Reply::reason);
+            }
+        }
+        changed.forEach(offset -> own.put(idOf(offset), offset.next()));
         for (GroupOffsets.Offset offset : due) {
-            Long next = own.get(idOf(offset));
-            // After the promotion, an operator may have set the group back. Only a new commit at the source overrides
-            // that.
-            boolean isNews = !isPromoted(offset, round) || known.containsKey(idOf(offset));
-            Copied last = known.get(idOf(offset));
-            boolean isSetBack = last != null
-                    && next != null
-                    && next == last.next()
-                    && offset.next() < next
-                    && !isPromoted(offset, round);
-            // A share group would forget which later records are done.
-            if (next == null
-                    || isSetBack
-                    || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
-                changed.add(offset);
-            }
-        }
-        if (changed.isEmpty()) {
-            return true;
-        }
-        GroupOffsets.Stored stored = here.store(changed);
-        if (stored.hasMembers()) {
-            if (changed.stream().anyMatch(offset -> !isPromoted(offset, round))) {
-                round.problem("the group " + group.id() + " has members here, so its offsets are not copied");
-            }
-            return false;
-        }
-        stored.whole().orThrow(Reply::reason);
-        for (Reply<Void> outcome : stored.partitions()) {
-            outcome.orThrow(Reply::reason);
+            long skipped = Math.max(0, own.get(idOf(offset)) - offset.next());
+            known.put(
+                    idOf(offset),
+                    new Copied(offset.next(), mirrorOf(offset, round).state(), skipped));
         }
         return true;
+    }
+
+    /**
+     * @param next the group's offset here, or null
+     * @param last null if this broker has not dealt with the partition yet
+     */
+    private static boolean replaces(
+            GroupOffsets.Offset offset, Long next, Copied last, SourceGroups.Group group, Round round) {
+        if (next == null) {
+            return true;
+        }
+        // After the promotion, an operator may have set the group back. Only a new commit at the source overrides that.
+        boolean isNews = !isPromoted(offset, round) || last != null;
+        boolean isSetBack = last != null && next == last.next() && offset.next() < next && !isPromoted(offset, round);
+        // A share group would forget which later records are done.
+        return isSetBack || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())));
+    }
+
+    /** With an older offset, the group gets records again. Without any, it may skip them. */
+    private static void noteMembers(
+            SourceGroups.Group group, List<GroupOffsets.Offset> refused, Set<ReplicaId> present, Round round) {
+        List<GroupOffsets.Offset> open =
+                refused.stream().filter(offset -> !isPromoted(offset, round)).toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        String problem = "the group " + group.id() + " has members here, so its offsets are not copied";
+        round.problem(problem);
+        if (open.stream().allMatch(offset -> present.contains(idOf(offset)))) {
+            round.findings.remark(group.topics(), problem + " any more. It may get some records again");
+        } else {
+            round.findings.lack(Gap.Kind.GROUP.gap(group.id(), group.topics(), problem, "Stop its members here."));
+        }
     }
 }

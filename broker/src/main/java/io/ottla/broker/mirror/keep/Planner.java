@@ -2,6 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.mirror.report.MirrorPlan;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -9,6 +10,7 @@ import io.ottla.controller.access.Operation;
 import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +22,16 @@ import java.util.regex.PatternSyntaxException;
 
 /** Tries a source with a user's choice, before anything is stored: the login, the rights, and the names of the topics. */
 public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
+    /** A first copy, or a pause for repairs, may well take half an hour. */
+    private static final long DELETE_RETENTION_MIN_MS = 3_600_000;
+
     public MirrorPlan plan(MirrorPlan.Wish wish) {
         try {
             MetadataResponse metadata = describe(wish.source());
             Round round = new Round(wish.source(), view, own, source, metadata);
             checkCluster(round);
             var choice = new MirrorChoice(
-                    Optional.of(wish.topics()), "", wish.acls(), OptionalLong.empty(), Optional.empty());
+                    Optional.of(wish.topics()), wish.groups(), wish.acls(), OptionalLong.empty(), Optional.empty());
             Predicate<String> isWanted = choice.wantedTopics();
             Map<String, Long> topics = new TreeMap<>();
             round.sourceTopics().stream()
@@ -36,7 +41,11 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
                         check(topic, round);
                     });
             return new MirrorPlan(
-                    metadata.clusterId(), topics, wish.acls() ? users(topics.keySet()) : List.of(), round.problems());
+                    metadata.clusterId(),
+                    topics,
+                    wish.acls() ? users(topics.keySet()) : List.of(),
+                    round.problems(),
+                    round.problems().isEmpty() ? warnings(round, choice, topics.keySet()) : List.of());
         } catch (IOException | PatternSyntaxException e) {
             return MirrorPlan.failed(e.getMessage());
         }
@@ -76,6 +85,31 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
             round.problem(
                     "the brokers' user at the source needs Read and DescribeConfigs on the topic " + topic.name());
         }
+    }
+
+    /** The groups themselves are not read, which would take too long on a large source. */
+    private static List<String> warnings(Round round, MirrorChoice choice, Set<String> topics) throws IOException {
+        HiddenNames.of(round).findAll(choice, topics);
+        List<String> hasty = SourceSettings.read(round, topics).entrySet().stream()
+                .filter(each -> forgetsSoon(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        if (!hasty.isEmpty()) {
+            warnings.add(
+                    "these compacted topics have a delete.retention.ms of under an hour, and stop as stale if their"
+                            + " copy falls behind by half of it: " + Names.shown(hasty)
+                            + ". At the source, raise it to 86400000 until the promotion.");
+        }
+        round.findings.gaps().forEach(gap -> warnings.add(gap.sentence() + ". " + gap.advice()));
+        return warnings;
+    }
+
+    private static boolean forgetsSoon(Map<String, String> settings) {
+        String keptMs = settings.get("delete.retention.ms");
+        return settings.getOrDefault("cleanup.policy", "").contains("compact")
+                && keptMs != null
+                && Long.parseLong(keptMs.strip()) < DELETE_RETENTION_MIN_MS;
     }
 
     private List<String> users(Set<String> topics) throws IOException {

@@ -1,8 +1,10 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.message.MetadataResponse;
@@ -33,10 +35,22 @@ final class Round {
     final Set<String> unsettledTopics = new TreeSet<>();
     final Set<String> activeGroups = new TreeSet<>();
     final Map<String, Long> leftRecords = new TreeMap<>();
+    final Findings findings;
     private final Set<String> problems = new LinkedHashSet<>();
     private final Map<String, MetadataResponse.MetadataResponseTopic> atSource = new TreeMap<>();
 
     Round(String sourceName, ClusterView view, BrokerCalls own, BrokerCalls source, MetadataResponse metadata) {
+        this(sourceName, view, own, source, metadata, new Findings());
+    }
+
+    private Round(
+            String sourceName,
+            ClusterView view,
+            BrokerCalls own,
+            BrokerCalls source,
+            MetadataResponse metadata,
+            Findings findings) {
+        this.findings = findings;
         this.sourceName = sourceName;
         this.choice = MirrorChoice.of(sourceName, view.image().configs().ofCluster());
         this.view = view;
@@ -45,6 +59,11 @@ final class Round {
         this.metadata = metadata;
         this.mirrors = mirrorsOf(sourceName, view);
         metadata.topics().forEach(topic -> atSource.put(topic.name(), topic));
+    }
+
+    /** The same round, for steps whose problems outlast it. */
+    Round withoutProblems() {
+        return new Round(sourceName, view, own, source, metadata, findings);
     }
 
     static Map<String, TopicMirror> mirrorsOf(String sourceName, ClusterView view) {
@@ -64,6 +83,11 @@ final class Round {
         return atSource.values();
     }
 
+    /** True if the source has the topic, and lets the brokers' user see it. */
+    boolean sourceShows(String name) {
+        return atSource.containsKey(name);
+    }
+
     /** The topic that a mirror was copied from; empty if the source lacks it, or has another one of its name. */
     Optional<MetadataResponse.MetadataResponseTopic> originOf(String name) {
         TopicMirror mirror = mirrors.get(name);
@@ -78,15 +102,26 @@ final class Round {
 
     /** The mirrors that are not promoted, and whose topics the source still has. */
     List<String> followedTopics() {
-        return mirrors.keySet().stream()
-                .filter(name ->
-                        !mirrors.get(name).isPromoted() && originOf(name).isPresent())
-                .toList();
+        return mirrors.keySet().stream().filter(this::follows).toList();
+    }
+
+    boolean follows(String name) {
+        return originOf(name).isPresent() && !mirrors.get(name).isPromoted();
     }
 
     void problem(String sentence) {
         if (problems.size() < PROBLEMS_MAX) {
             problems.add(sentence);
+        }
+    }
+
+    /** Notes an error. One that will pass leaves the stock in doubt, and any other is a gap. */
+    void failed(Reply<?> reply, Gap gap) {
+        if (reply.error().isRetriable()) {
+            problem(gap.sentence());
+            findings.doubt();
+        } else {
+            findings.lack(gap);
         }
     }
 

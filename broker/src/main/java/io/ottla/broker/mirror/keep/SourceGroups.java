@@ -1,5 +1,7 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.mirror.report.Gap;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
@@ -16,12 +18,15 @@ import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the offsets that the source's groups have in the topics of mirrors. Works with Kafka 2.1 and later. */
@@ -32,12 +37,50 @@ final class SourceGroups {
     /** Kafka before 2.6 tells no state. */
     private static final Set<String> STATES_WITHOUT_MEMBERS = Set.of("", "Empty", "Dead");
 
+    /** A broker lists no group whose partition of the first has no leader. The second has the offsets of share groups. */
+    private static final Set<String> TOPICS_OF_GROUPS = Set.of("__consumer_offsets", "__share_group_state");
+
     private final Round round;
     private final Map<Uuid, String> names = new HashMap<>();
     private final List<Group> found = new ArrayList<>();
+    private final Set<String> unwanted = new TreeSet<>();
 
-    /** @param offsets each with the name of its topic */
-    record Group(String id, boolean isShare, List<GroupOffsets.Offset> offsets) {}
+    /**
+     * A group that the user has chosen.
+     *
+     * @param rows its offsets in mirrors, also in promoted ones. Each has its topic's name, and the id that it has here
+     * @param topics the mirrors that it reads, and that still follow the source
+     * @param otherTopics all others in which it has offsets
+     */
+    record Group(Groups.Listed listed, List<GroupOffsets.Row> rows, Set<String> topics, Set<String> otherTopics) {
+        /** Kafka Streams commits a version, 1 or 2, and a timestamp with each offset, in Base64. */
+        private static final Pattern METADATA_OF_STREAMS = Pattern.compile("A[Q-Za-v][A-Za-z0-9+/]{10,}=*");
+
+        String id() {
+            return listed.id();
+        }
+
+        boolean isShare() {
+            return listed.isShare();
+        }
+
+        /** Kafka before 3.8 tells no type. */
+        boolean isClassic() {
+            return listed.type().isEmpty() || listed.type().equalsIgnoreCase("classic");
+        }
+
+        boolean isOfStreams() {
+            return listed.type().equalsIgnoreCase("streams")
+                    || rows.stream()
+                            .map(row -> row.offset().metadata())
+                            .anyMatch(text -> text != null
+                                    && METADATA_OF_STREAMS.matcher(text).matches());
+        }
+
+        boolean hasOffsets() {
+            return !topics.isEmpty() || !otherTopics.isEmpty();
+        }
+    }
 
     private SourceGroups(Round round) {
         this.round = round;
@@ -45,7 +88,7 @@ final class SourceGroups {
     }
 
     /** Leaves out the groups that cannot be read, and then notes all topics as unsettled. */
-    static List<Group> read(Round round) {
+    static SourceGroups read(Round round) {
         SourceGroups groups = new SourceGroups(round);
         Predicate<String> isWanted = Pattern.compile(round.choice.groups()).asMatchPredicate();
         for (var broker : round.metadata.brokers()) {
@@ -55,21 +98,54 @@ final class SourceGroups {
                 groups.failed(e.getMessage());
             }
         }
-        return groups.found;
+        groups.checkLeaders();
+        if (!groups.unwanted.isEmpty()) {
+            round.findings.remark(
+                    round.followedTopics(),
+                    "these groups of the source do not match --groups, and stay there: "
+                            + Names.shown(groups.unwanted));
+        }
+        return groups;
+    }
+
+    List<Group> all() {
+        return found;
+    }
+
+    /** The ids of the groups that the source shows, chosen or not. */
+    Set<String> ids() {
+        Set<String> ids = new HashSet<>(unwanted);
+        found.forEach(group -> ids.add(group.id()));
+        return ids;
+    }
+
+    /** True if the source refuses the offsets of this group, which need not exist. Any broker checks the right first. */
+    static boolean isHidden(BrokerCalls source, String id) throws IOException {
+        return commitsOf(source, BrokerCalls.ANY, List.of(id)).values().stream().anyMatch(Reply::isForbidden);
+    }
+
+    private void checkLeaders() {
+        round.sourceTopics().stream()
+                .filter(topic -> TOPICS_OF_GROUPS.contains(topic.name())
+                        && topic.partitions().stream().anyMatch(each -> each.leaderId() < 0))
+                .forEach(topic -> failed("some groups cannot be read, since a partition of the source's " + topic.name()
+                        + " has no leader"));
     }
 
     private void failed(String problem) {
         round.problem(problem);
+        round.findings.doubt();
         round.unsettledTopics.addAll(round.followedTopics());
     }
 
     private void readAt(int coordinator, Predicate<String> isWanted) throws IOException {
-        List<Groups.Listed> listed = Groups.list(round.source, coordinator)
+        Map<Boolean, List<Groups.Listed>> byChoice = Groups.list(round.source, coordinator)
                 .orThrow(
                         reply -> "cannot list the groups of the source's broker " + coordinator + ": " + reply.reason())
                 .stream()
-                .filter(group -> isWanted.test(group.id()))
-                .toList();
+                .collect(Collectors.partitioningBy(group -> isWanted.test(group.id())));
+        byChoice.get(false).forEach(group -> unwanted.add(group.id()));
+        List<Groups.Listed> listed = byChoice.get(true);
         Map<String, Reply<List<GroupOffsets.Row>>> rows = new HashMap<>();
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST_MAX, listed)) {
             List<String> shares = some.stream()
@@ -85,7 +161,7 @@ final class SourceGroups {
                     .map(Groups.Listed::id)
                     .toList();
             while (!others.isEmpty()) {
-                var answered = commitsOf(coordinator, others);
+                var answered = commitsOf(round.source, coordinator, others);
                 rows.putAll(answered);
                 others = others.subList(Math.clamp(answered.size(), 1, others.size()), others.size());
             }
@@ -96,12 +172,13 @@ final class SourceGroups {
     }
 
     /** Returns all groups, or only the first if the source is older than Kafka 3.0. */
-    private Map<String, Reply<List<GroupOffsets.Row>>> commitsOf(int coordinator, List<String> ids) throws IOException {
+    private static Map<String, Reply<List<GroupOffsets.Row>>> commitsOf(
+            BrokerCalls source, int coordinator, List<String> ids) throws IOException {
         IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_GROUPS
                 ? GroupOffsets.commits(ids)
                 : new OffsetFetchRequest().groupId(ids.getFirst()).topics(null);
         var answer = (OffsetFetchResponse)
-                round.source.send(coordinator, new BrokerCalls.Call(ApiKey.OFFSET_FETCH, request, true));
+                source.send(coordinator, new BrokerCalls.Call(ApiKey.OFFSET_FETCH, request, true));
         if (!answer.groups().isEmpty()) {
             return GroupOffsets.in(answer);
         }
@@ -120,22 +197,37 @@ final class SourceGroups {
         Stream.<Reply<?>>concat(Stream.of(rows), rows.value().stream().map(GroupOffsets.Row::outcome))
                 .filter(outcome -> !outcome.isOk() && outcome.error() != ErrorCode.GROUP_ID_NOT_FOUND)
                 .findFirst()
-                .ifPresent(error -> failed(
-                        "cannot read the offsets of the group " + group.id() + " at the source: " + error.reason()));
-        List<GroupOffsets.Offset> offsets = new ArrayList<>();
+                .ifPresent(error -> failed(group.id(), error));
+        List<GroupOffsets.Row> ofMirrors = new ArrayList<>();
+        Set<String> topics = new TreeSet<>();
+        Set<String> otherTopics = new TreeSet<>();
         for (GroupOffsets.Row row : rows.value()) {
             GroupOffsets.Offset offset = row.offset();
-            offset.named(names::get)
-                    .filter(name ->
-                            offset.next() >= 0 && round.originOf(name.topic()).isPresent())
-                    .ifPresent(name -> offsets.add(new GroupOffsets.Offset(
-                            name, round.topic(name.topic()).id(), offset.next(), offset.metadata())));
+            offset.named(names::get).filter(any -> offset.next() >= 0).ifPresent(name -> {
+                (round.follows(name.topic()) ? topics : otherTopics).add(name.topic());
+                if (round.originOf(name.topic()).isPresent()) {
+                    var own = new GroupOffsets.Offset(
+                            name, round.topic(name.topic()).id(), offset.next(), offset.metadata());
+                    ofMirrors.add(new GroupOffsets.Row(own, row.outcome(), row.lag(), List.of()));
+                }
+            });
         }
-        if (!offsets.isEmpty()) {
-            found.add(new Group(group.id(), group.isShare(), offsets));
-            if (!STATES_WITHOUT_MEMBERS.contains(group.state())) {
-                round.activeGroups.add(group.id());
-            }
+        found.add(new Group(group, ofMirrors, topics, otherTopics));
+        if (!ofMirrors.isEmpty() && !STATES_WITHOUT_MEMBERS.contains(group.state())) {
+            round.activeGroups.add(group.id());
+        }
+    }
+
+    private void failed(String id, Reply<?> error) {
+        String problem = "cannot read the offsets of the group " + id + " at the source: " + error.reason();
+        if (error.isForbidden()) {
+            round.findings.lack(Gap.Kind.GROUP.gap(
+                    id,
+                    round.followedTopics(),
+                    problem,
+                    "At the source, give the brokers' user Describe on the group."));
+        } else {
+            failed(problem);
         }
     }
 }

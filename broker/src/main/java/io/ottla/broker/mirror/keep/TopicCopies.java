@@ -2,6 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.api.topic.GrowthField;
 import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -53,8 +54,11 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         }
         round.unsettledTopics.addAll(missing.keySet());
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
-            for (var settings : settingsOf(missing.keySet()).entrySet()) {
-                create(missing.get(settings.getKey()), settings.getValue());
+            for (var reply : SourceSettings.describe(round, missing.keySet())) {
+                String name = reply.value().resource().name();
+                if (check("read the settings of " + name + " at the source", reply)) {
+                    create(missing.get(name), CopiedSettings.of(reply.value()).copied());
+                }
             }
         }
         for (String name : round.followedTopics()) {
@@ -64,43 +68,30 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
 
     /** Returns false if the topics must wait. Without its ACLs, a mirror could be open to users that the source refuses. */
     private boolean copyAclsOf(Collection<String> names) {
-        try {
-            if (round.choice.acls()) {
-                AclCopies.copy(round, names);
-            }
-            return true;
-        } catch (IOException e) {
-            round.problem(e.getMessage());
-            return false;
-        }
+        return !round.choice.acls() || AclCopies.tryCopy(round, names);
     }
 
     void copySettings() throws IOException {
-        for (var settings : settingsOf(round.followedTopics()).entrySet()) {
+        for (var settings : SourceSettings.read(round, round.followedTopics()).entrySet()) {
             String name = settings.getKey();
             var edits = CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue());
             if (!edits.isEmpty()) {
-                check(
-                        "change the settings of " + name,
-                        Configs.change(round.own, ConfigResource.topic(name), edits, false));
+                Reply<Void> changed = Configs.change(round.own, ConfigResource.topic(name), edits, false);
+                if (!changed.isOk()) {
+                    round.failed(
+                            changed,
+                            Gap.Kind.TOPIC_SETTINGS.gap(
+                                    name,
+                                    List.of(name),
+                                    "cannot change the settings of " + name + ": " + changed.reason(),
+                                    "Change the setting that is refused at the source, or the one that it conflicts with here."));
+                }
             }
         }
-    }
-
-    private Map<String, Map<String, String>> settingsOf(Collection<String> names) throws IOException {
-        Map<String, Map<String, String>> settings = new TreeMap<>();
-        for (var reply : Configs.describe(
-                round.source, names.stream().map(ConfigResource::topic).toList(), null)) {
-            String name = reply.value().resource().name();
-            if (check("read the settings of " + name + " at the source", reply)) {
-                settings.put(name, CopiedSettings.of(reply.value()));
-            }
-        }
-        return settings;
     }
 
     /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */
-    private void create(MetadataResponse.MetadataResponseTopic topic, Map<String, String> settings) throws IOException {
+    private void create(MetadataResponse.MetadataResponseTopic topic, Map<String, String> copied) throws IOException {
         if (topic.partitions().isEmpty()) {
             return;
         }
@@ -108,6 +99,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
                 topic.partitions().stream().mapToInt(each -> each.leaderEpoch()).reduce(0, Math::max);
         var source = new TopicMirror.Source(
                 round.sourceName, Era.startAfter(highestEpoch), nowMs, topic.topicId(), round.metadata.clusterId());
+        Map<String, String> settings = new TreeMap<>(copied);
         settings.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
         settings.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id());
         long nextProducerId = round.view.image().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN

@@ -4,6 +4,7 @@ import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -14,33 +15,41 @@ import java.util.TreeMap;
  * @param activeGroups the groups that read a mirror's topics, and have members at the source
  * @param leftRecords for each promoted topic, the number of records that only the source has
  * @param problems a sentence for each thing that could not be copied
+ * @param stock empty unless it was asked for, by a user who may see it. Release 1.0.0 takes none
  */
 public record KeeperReport(
         long roundAgeMs,
         List<String> unsettledTopics,
         List<String> activeGroups,
         Map<String, Long> leftRecords,
-        List<String> problems) {
+        List<String> problems,
+        Optional<Stock> stock) {
     public static final KeeperReport BEFORE_FIRST_ROUND =
-            new KeeperReport(-1, List.of(), List.of(), Map.of(), List.of());
+            new KeeperReport(-1, List.of(), List.of(), Map.of(), List.of(), Optional.empty());
 
     public KeeperReport aged(long ageMs) {
-        return new KeeperReport(ageMs, unsettledTopics, activeGroups, leftRecords, problems);
+        return new KeeperReport(ageMs, unsettledTopics, activeGroups, leftRecords, problems, stock);
     }
 
     public KeeperReport with(List<String> newProblems) {
-        return new KeeperReport(roundAgeMs, unsettledTopics, activeGroups, leftRecords, newProblems);
+        return new KeeperReport(roundAgeMs, unsettledTopics, activeGroups, leftRecords, newProblems, stock);
+    }
+
+    public KeeperReport with(Stock newStock) {
+        return new KeeperReport(
+                roundAgeMs, unsettledTopics, activeGroups, leftRecords, problems, Optional.of(newStock));
     }
 
     JsonObject toJson() {
         JsonObject left = new JsonObject();
         leftRecords.forEach(left::put);
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("roundAgeMs", roundAgeMs)
                 .putTexts("unsettledTopics", unsettledTopics)
                 .putTexts("activeGroups", activeGroups)
                 .put("leftRecords", left)
                 .putTexts("problems", problems);
+        return stock.isPresent() ? json.put("stock", stock.get().toJson()) : json;
     }
 
     static KeeperReport of(JsonFields json) {
@@ -51,6 +60,7 @@ public record KeeperReport(
                 MirrorField.texts(json, "unsettledTopics"),
                 MirrorField.texts(json, "activeGroups"),
                 left,
-                MirrorField.texts(json, "problems"));
+                MirrorField.texts(json, "problems"),
+                json.has("stock") ? Optional.of(Stock.of(json.object("stock"))) : Optional.empty());
     }
 }

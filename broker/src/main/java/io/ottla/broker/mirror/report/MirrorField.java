@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * A tagged field of DescribeCluster, by which a command asks a broker about mirrors. Both ways, it holds a JSON object.
- * An empty one asks for the {@link SourceReport}s, and a {@link MirrorPlan.Wish} for a plan. Kafka, earlier releases and
+ * A {@link MirrorPlan.Wish} asks for a plan, and any other for the {@link SourceReport}s. Kafka, earlier releases and
  * brokers without a source leave it out of their answer.
  */
 public final class MirrorField {
@@ -23,9 +23,30 @@ public final class MirrorField {
 
     private MirrorField() {}
 
+    /**
+     * What a question asks for beside the reports. A {@link Stock} can be large, and takes many requests at its source.
+     *
+     * @param renewed the source whose stock is to be taken anew in the next round
+     */
+    public record Extras(boolean withStock, Optional<String> renewed) {
+        public static final Extras NONE = new Extras(false, Optional.empty());
+        public static final Extras STOCK = new Extras(true, Optional.empty());
+
+        public static Extras renewing(String source) {
+            return new Extras(true, Optional.of(source));
+        }
+    }
+
     /** Asks one broker for its sources. The list is empty if it has none, or if the user may not describe the cluster. */
     public static List<SourceReport> reports(BrokerCalls broker) throws IOException {
-        return read(Nodes.ownFields(broker, of(new JsonObject())))
+        return reports(broker, Extras.NONE);
+    }
+
+    public static List<SourceReport> reports(BrokerCalls broker, Extras extras) throws IOException {
+        JsonObject question = new JsonObject()
+                .put("stock", extras.withStock())
+                .put("renew", extras.renewed().orElse(null));
+        return read(Nodes.ownFields(broker, of(question)))
                 .map(json -> objects(json, "sources", SourceReport::of))
                 .orElse(List.of());
     }
@@ -35,6 +56,7 @@ public final class MirrorField {
         JsonObject question = new JsonObject()
                 .put("source", wish.source())
                 .put("topics", wish.topics())
+                .put("groups", wish.groups())
                 .put("acls", wish.acls());
         return read(Nodes.ownFields(broker, of(question))).map(MirrorPlan::of);
     }
@@ -51,7 +73,17 @@ public final class MirrorField {
                 .map(json -> new MirrorPlan.Wish(
                         (String) json.get("source"),
                         (String) json.get("topics"),
+                        json.get("groups") instanceof String groups ? groups : ".*",
                         Boolean.TRUE.equals(json.get("acls"))));
+    }
+
+    public static Extras extrasIn(List<RawTaggedField> ofRequest) {
+        return read(ofRequest)
+                .map(JsonFields::values)
+                .map(json -> new Extras(
+                        Boolean.TRUE.equals(json.get("stock")),
+                        json.get("renew") instanceof String source ? Optional.of(source) : Optional.empty()))
+                .orElse(Extras.NONE);
     }
 
     public static List<RawTaggedField> of(List<SourceReport> reports) {

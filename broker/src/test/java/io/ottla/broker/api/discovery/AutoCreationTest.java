@@ -32,7 +32,9 @@ class AutoCreationTest {
 
     private MetadataResponse call(int version, MetadataRequest request, TopicCreator creator) {
         MetadataHandler handler = new MetadataHandler(
-                cluster::image, new NodeAddresses(1, Set.of()), Optional.of(new AutoCreation(creator, Map.of())));
+                cluster::image,
+                new NodeAddresses(1, Set.of()),
+                Optional.of(new AutoCreation(creator, Map.of(), name -> false)));
         return Calls.call(handler, version, request, MetadataResponse::read);
     }
 

@@ -97,7 +97,7 @@ final class SimulatedSites implements AutoCloseable {
 
     SimulatedCommand promote(boolean isPlanned) {
         return command((cluster, out) -> {
-            Promotion promotion = new Promotion(cluster, NAME, Set.of(), out);
+            Promotion promotion = new Promotion(cluster, new Promotion.Order(NAME, Set.of(), Set.of()), out);
             if (isPlanned) {
                 promotion.planned(300);
             } else {

@@ -1,0 +1,150 @@
+package io.ottla.broker.cli.mirror;
+
+import io.ottla.broker.mirror.report.Gap;
+import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.broker.mirror.report.Stock;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.text.ShellWord;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Tells what a promotion takes along and what it leaves behind, and refuses to leave what applications may need. */
+final class Stocktaking {
+    /** A source that takes longer counts as out of reach. */
+    private static final long PATIENCE_MS = 15_000;
+
+    private final MirrorCluster cluster;
+    private final Promotion.Order order;
+    private final Consumer<String> say;
+    private final long begunMs;
+    private Stock told = Stock.NONE;
+    private List<String> remarks = List.of();
+
+    Stocktaking(MirrorCluster cluster, Promotion.Order order, Consumer<String> say) {
+        this.cluster = cluster;
+        this.order = order;
+        this.say = say;
+        this.begunMs = cluster.clock().steadyMs();
+    }
+
+    /** Lets the brokers take stock, and waits for it. If they cannot, the survey has their last one. */
+    Survey awaitFresh() throws IOException, InterruptedException {
+        while (true) {
+            long askedMs = cluster.clock().steadyMs();
+            Survey survey = cluster.survey(MirrorField.Extras.renewing(order.source()));
+            if (isFresh(survey, askedMs) || takesNone(survey) || isCutOff(survey) || askedMs - begunMs >= PATIENCE_MS) {
+                return survey;
+            }
+            cluster.clock().sleep(MirrorCluster.POLL_MS);
+        }
+    }
+
+    /**
+     * True if the stock was taken while this command ran. An older one may have gaps that were closed since.
+     *
+     * @param askedMs the time before the survey
+     */
+    boolean isFresh(Survey survey, long askedMs) {
+        return stockIn(survey).isWithin(askedMs - begunMs);
+    }
+
+    private boolean isCutOff(Survey survey) {
+        return survey.keeper(order.source())
+                .filter(keeper -> !keeper.problems().isEmpty() && keeper.roundAgeMs() > PATIENCE_MS)
+                .isPresent();
+    }
+
+    private boolean takesNone(Survey survey) {
+        return survey.keeper(order.source())
+                .filter(keeper -> keeper.stock().isEmpty())
+                .isPresent();
+    }
+
+    private Stock stockIn(Survey survey) {
+        Stock stock = survey.stock(order.source()).orElse(Stock.NONE);
+        return order.isWhole() ? stock : stock.about(order.topics());
+    }
+
+    private List<Gap> unaccepted(Stock stock) {
+        return stock.gaps().stream()
+                .filter(gap -> !gap.isAmong(order.accepted()))
+                .toList();
+    }
+
+    /**
+     * Tells the stock and refuses, if it has a gap that is not accepted.
+     *
+     * @param state a sentence on what the refusal leaves behind
+     */
+    void check(Survey survey, List<MirrorCluster.Topic> topics, String state) throws RefusedException {
+        List<Gap> gaps = unaccepted(stockIn(survey));
+        if (!gaps.isEmpty()) {
+            tell(survey, topics);
+            String names = gaps.stream().map(Gap::name).distinct().collect(Collectors.joining(","));
+            throw new RefusedException("applications may need what is missing: "
+                    + Words.firstOf(gaps.getFirst().sentence(), gaps.size()) + ". " + state
+                    + " Follow the advice above, and repeat the command. Or go on without it, by adding: --accept "
+                    + ShellWord.of(names));
+        }
+    }
+
+    void tell(Survey survey, List<MirrorCluster.Topic> topics) {
+        if (tellArrived(survey, topics)) {
+            List<Gap> accepted = told.gaps().stream()
+                    .filter(gap -> gap.isAmong(order.accepted()))
+                    .toList();
+            StockLines.givenUp("Accepted", accepted).forEach(say);
+            StockLines.missing("Missing", unaccepted(told)).forEach(say);
+        }
+    }
+
+    /** Tells the last stock, for a promotion that cannot wait for anything. */
+    void tellLast(Survey survey, List<MirrorCluster.Topic> topics) {
+        if (tellArrived(survey, topics)) {
+            StockLines.givenUp("Missing", told.gaps()).forEach(say);
+        }
+    }
+
+    /** Returns false if there is no stock. */
+    private boolean tellArrived(Survey survey, List<MirrorCluster.Topic> topics) {
+        told = stockIn(survey);
+        remarks = remarksOn(survey, topics);
+        boolean isTaken = told.ageMs() >= 0;
+        if (!isTaken) {
+            say.accept("It is unknown what stays behind: "
+                    + (takesNone(survey)
+                            ? "the broker that copies the offsets is too old to take stock, or the user lacks AlterConfigs on the cluster."
+                            : "the present broker has not been able to take stock at the source."));
+        } else if (isFresh(survey, cluster.clock().steadyMs())) {
+            say.accept(StockLines.arrived(topics, told));
+        } else {
+            say.accept("The last stock is " + Words.span(told.ageMs()) + " old. " + StockLines.arrived(topics, told));
+        }
+        StockLines.notes(remarks).forEach(say);
+        return isTaken;
+    }
+
+    private List<String> remarksOn(Survey survey, List<MirrorCluster.Topic> topics) {
+        Map<String, List<PartitionReport>> reports = survey.partitions().values().stream()
+                .collect(Collectors.groupingBy(one -> one.partition().topic()));
+        List<String> all = new ArrayList<>();
+        topics.forEach(
+                topic -> all.addAll(StockLines.remarksOn(topic.name(), reports.getOrDefault(topic.name(), List.of()))));
+        told.remarks().forEach(remark -> all.add(remark.text()));
+        return all;
+    }
+
+    /** Adds the stock that was last told. */
+    JsonObject addTo(JsonObject json) {
+        return json.putTexts(
+                        "groups", told.groups().stream().map(Stock.Entry::text).toList())
+                .put("missing", told.gaps(), Gap::toJson)
+                .putTexts("notes", remarks);
+    }
+}

@@ -1,0 +1,157 @@
+package io.ottla.broker.mirror.keep;
+
+import io.ottla.broker.mirror.report.Gap;
+import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.ottla.wire.message.ListConfigResourcesRequest;
+import io.ottla.wire.message.ListConfigResourcesResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Gives groups the settings that they have at the source, until their topics are promoted. A key is deleted only if it
+ * was copied, since an operator may have added keys that the source cannot have. For one thread.
+ */
+final class GroupSettings {
+    private static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
+
+    /** The keys that each group had at the source when it was last read. */
+    private final Map<String, Set<String>> copiedKeys = new HashMap<>();
+
+    /**
+     * @param topics the mirrors whose promotion it concerns
+     * @param isVital true if its settings are known to exist, or may decide which records it gets
+     */
+    private record Candidate(Collection<String> topics, boolean isVital) {}
+
+    /** Returns the dead-letter topic of each group that has one. */
+    Map<String, String> copy(Round round, SourceGroups groups) throws IOException {
+        Map<String, Candidate> candidates = candidates(round, groups);
+        copiedKeys.keySet().retainAll(candidates.keySet());
+        Map<String, String> deadLetterTopics = new TreeMap<>();
+        List<String> unread = new ArrayList<>();
+        for (var reply : Configs.describe(
+                round.source,
+                candidates.keySet().stream().map(GroupSettings::resource).toList(),
+                null)) {
+            String id = reply.value().resource().name();
+            Candidate group = candidates.get(id);
+            if (reply.isOk()) {
+                Map<String, String> wanted = reply.value().values(reply.value()::isOwn);
+                store(round, id, group, wanted);
+                deadLetterTopics.compute(id, (any, none) -> wanted.get(DEAD_LETTERS));
+            } else if (group.isVital()) {
+                round.failed(
+                        reply,
+                        Gap.Kind.GROUP_SETTINGS.gap(
+                                id,
+                                group.topics(),
+                                "cannot read the settings of the group " + id + " at the source: " + reply.reason(),
+                                "At the source, give the brokers' user DescribeConfigs on the group."));
+            } else {
+                unread.add(id);
+            }
+        }
+        if (!unread.isEmpty()) {
+            round.findings.remark(
+                    round.followedTopics(),
+                    "these groups get the default timeouts, since their settings cannot be read at the source: "
+                            + Names.shown(unread));
+        }
+        return deadLetterTopics;
+    }
+
+    private static ConfigResource resource(String id) {
+        return new ConfigResource(ConfigResource.Type.GROUP, id);
+    }
+
+    /** The groups that read mirrors, and those that have settings and have yet to read any topic. */
+    private Map<String, Candidate> candidates(Round round, SourceGroups groups) {
+        Map<String, Candidate> candidates = new TreeMap<>();
+        List<String> followed = round.followedTopics();
+        Optional<Set<String>> configured = followed.isEmpty() ? Optional.empty() : configuredAt(round.source);
+        if (configured.isPresent()) {
+            Set<String> ids = new TreeSet<>(configured.get());
+            ids.addAll(copiedKeys.keySet());
+            ids.stream()
+                    .filter(Pattern.compile(round.choice.groups()).asMatchPredicate())
+                    .forEach(id -> candidates.put(id, new Candidate(followed, true)));
+        }
+        for (SourceGroups.Group group : groups.all()) {
+            // A source without such groups may be too old for the question.
+            boolean mayHaveSettings = configured.isPresent() ? candidates.containsKey(group.id()) : !group.isClassic();
+            if (mayHaveSettings && !group.topics().isEmpty()) {
+                candidates.put(group.id(), new Candidate(group.topics(), configured.isPresent() || group.isShare()));
+            } else if (mayHaveSettings && !group.hasOffsets() && !followed.isEmpty()) {
+                candidates.putIfAbsent(group.id(), new Candidate(followed, group.isShare()));
+            } else {
+                candidates.remove(group.id());
+            }
+        }
+        return candidates;
+    }
+
+    /** Empty before Kafka 4.1, or if the brokers' user lacks DescribeConfigs on the cluster. */
+    private static Optional<Set<String>> configuredAt(BrokerCalls source) {
+        var request = new ListConfigResourcesRequest().resourceTypes(List.of(ConfigResource.Type.GROUP.id()));
+        try {
+            return Optional.of(source.ask(BrokerCalls.ANY, request, ListConfigResourcesResponse.class))
+                    .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
+                    .map(answer -> answer.configResources().stream()
+                            .map(ListConfigResourcesResponse.ConfigResource::resourceName)
+                            .collect(Collectors.toSet()));
+        } catch (IOException unsupported) {
+            return Optional.empty();
+        }
+    }
+
+    private void store(Round round, String id, Candidate group, Map<String, String> wanted) throws IOException {
+        List<AlterableConfig> edits = CopiedSettings.edits(
+                round.view.image().configs().of(resource(id)), wanted, copiedKeys.getOrDefault(id, Set.of()));
+        boolean isStored = edits.isEmpty()
+                || Configs.change(round.own, resource(id), edits, false).isOk()
+                || storeEach(round, id, group, edits);
+        if (isStored) {
+            copiedKeys.compute(id, (any, before) -> wanted.isEmpty() ? null : wanted.keySet());
+            if (!wanted.isEmpty()) {
+                round.findings.settingsArrived(id, group.topics());
+            }
+        }
+    }
+
+    /** A value beyond this cluster's limits must not keep the others from arriving. Returns true if all have. */
+    private static boolean storeEach(Round round, String id, Candidate group, List<AlterableConfig> edits)
+            throws IOException {
+        boolean areStored = true;
+        for (AlterableConfig edit : edits) {
+            Reply<Void> changed = Configs.change(round.own, resource(id), List.of(edit), false);
+            if (!changed.isOk()) {
+                areStored = false;
+                round.failed(
+                        changed,
+                        Gap.Kind.GROUP_SETTINGS.gap(
+                                id,
+                                group.topics(),
+                                "cannot copy the setting " + edit.name() + " of the group " + id + ": "
+                                        + changed.reason(),
+                                "Change the setting at the source, or the limit in the settings of the brokers here."));
+            }
+        }
+        return areStored;
+    }
+}

@@ -1,0 +1,64 @@
+package io.ottla.broker.mirror.keep;
+
+import io.ottla.broker.mirror.report.Gap;
+import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.controller.image.ConfigResource;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads the settings of the source's topics, and notes those that their mirrors cannot get. */
+final class SourceSettings {
+    private SourceSettings() {}
+
+    static List<Reply<Configs.Described>> describe(Round round, Collection<String> topics) throws IOException {
+        return Configs.describe(
+                round.source, topics.stream().map(ConfigResource::topic).toList(), null);
+    }
+
+    /** Returns the settings for each mirror. Leaves out the topics whose settings cannot be read. */
+    static Map<String, Map<String, String>> read(Round round, Collection<String> topics) throws IOException {
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        Map<String, List<String>> topicsByLocalKey = new TreeMap<>();
+        for (var reply : describe(round, topics)) {
+            String topic = reply.value().resource().name();
+            if (!reply.isOk()) {
+                round.failed(reply, unread(topic, reply));
+                continue;
+            }
+            CopiedSettings sorted = CopiedSettings.of(reply.value());
+            settings.put(topic, sorted.copied());
+            sorted.dropped().forEach((key, value) -> round.findings.lack(dropped(topic, key, value)));
+            sorted.local()
+                    .forEach(key -> topicsByLocalKey
+                            .computeIfAbsent(key, any -> new ArrayList<>())
+                            .add(topic));
+        }
+        topicsByLocalKey.forEach((key, own) -> round.findings.remark(
+                own,
+                "the setting " + key + " concerns the source's brokers, and is not copied for " + Names.shown(own)));
+        return settings;
+    }
+
+    private static Gap unread(String topic, Reply<?> reply) {
+        return Gap.Kind.TOPIC_SETTINGS.gap(
+                topic,
+                List.of(topic),
+                "cannot read the settings of " + topic + " at the source: " + reply.reason(),
+                "At the source, give the brokers' user DescribeConfigs on the topic.");
+    }
+
+    private static Gap dropped(String topic, String key, String value) {
+        return Gap.Kind.SETTING.gap(
+                key,
+                List.of(topic),
+                "the setting " + key + "=" + value + " of " + topic
+                        + " is not copied, since Ottla has no such key or value",
+                "Remove the setting at the source, once no application relies on it.");
+    }
+}
