@@ -15,21 +15,29 @@ import java.util.TreeMap;
 /** The topic up to some offset: the registry that its records describe, and what a writer has to know. Immutable. */
 public final class SchemaTopic {
     public static final String NAME = "_schemas";
-    public static final SchemaTopic EMPTY = new SchemaTopic(Registry.EMPTY, Spellings.NONE, Map.of(), 0);
+    public static final SchemaTopic EMPTY =
+            new SchemaTopic(Registry.EMPTY, Spellings.NONE, ContextRecords.NONE, Map.of(), 0);
 
     /** The deletions of other registries that one batch finishes. */
     private static final int FINISHED_MAX = 1_000;
 
     private final Registry registry;
     private final Spellings spellings;
+    private final ContextRecords contexts;
     /** The highest ids that a record of their own keeps. */
     private final Map<String, Integer> reservedIds;
 
     private final long nextOffset;
 
-    private SchemaTopic(Registry registry, Spellings spellings, Map<String, Integer> reservedIds, long nextOffset) {
+    private SchemaTopic(
+            Registry registry,
+            Spellings spellings,
+            ContextRecords contexts,
+            Map<String, Integer> reservedIds,
+            long nextOffset) {
         this.registry = registry;
         this.spellings = spellings;
+        this.contexts = contexts;
         this.reservedIds = reservedIds;
         this.nextOffset = nextOffset;
     }
@@ -41,7 +49,7 @@ public final class SchemaTopic {
     /** Returns a topic without records, in which the ids of this one stay used. Its first change stores that. */
     public SchemaTopic emptied() {
         Registry used = Registry.EMPTY.apply(new Change.ReserveIds(registry.highestIds()), 0);
-        return new SchemaTopic(used, Spellings.NONE, Map.of(), 0);
+        return new SchemaTopic(used, Spellings.NONE, ContextRecords.NONE, Map.of(), 0);
     }
 
     /**
@@ -54,7 +62,7 @@ public final class SchemaTopic {
         Map<String, Integer> used = new TreeMap<>(registry.highestIds());
         used.replaceAll((context, id) -> (int) Math.min(Integer.MAX_VALUE, (long) id + gap));
         Registry later = registry.apply(new Change.ReserveIds(used), nextOffset).withIdFloor(floor);
-        return new SchemaTopic(later, spellings, reservedIds, nextOffset);
+        return new SchemaTopic(later, spellings, contexts, reservedIds, nextOffset);
     }
 
     /**
@@ -70,6 +78,10 @@ public final class SchemaTopic {
         try {
             String spelling = text(key);
             JsonFields fields = new JsonFields(Json.object(spelling));
+            if (fields.text("keytype").equals(ContextRecords.KEY_TYPE)) {
+                return new SchemaTopic(
+                        registry, spellings, contexts.after(fields, value != null), reservedIds, offset + 1);
+            }
             Optional<Key> known = Key.in(fields);
             // Redpanda puts the expected offset into the key. A value at another one has lost a race between writers.
             if (known.isEmpty() || (value != null && fields.has("seq") && fields.number("seq") != offset)) {
@@ -108,7 +120,7 @@ public final class SchemaTopic {
         }
         Map<String, Integer> reserved =
                 change instanceof Change.ReserveIds reserve ? reserve.highestIds() : reservedIds;
-        return new SchemaTopic(registry.apply(change, offset), spelled, reserved, offset + 1);
+        return new SchemaTopic(registry.apply(change, offset), spelled, contexts, reserved, offset + 1);
     }
 
     /** Returns the registry as it would be after the changes. */
@@ -125,7 +137,9 @@ public final class SchemaTopic {
     public List<TopicRecord> recordsFor(List<Change> changes) {
         List<TopicRecord> records = new ArrayList<>();
         spellings.unfinished().stream().limit(FINISHED_MAX).forEach(key -> addTombstones(key, records));
-        Map<String, Integer> unheld = unheldIds(after(changes));
+        Registry changed = after(changes);
+        records.addAll(contexts.missingFor(changed.catalog()));
+        Map<String, Integer> unheld = unheldIds(changed);
         List<Change> all = new ArrayList<>(changes);
         if (!reservedIds.entrySet().containsAll(unheld.entrySet())) {
             all.addFirst(new Change.ReserveIds(unheld));

@@ -8,6 +8,7 @@
  *   CLEAR_SUBJECT   subject           drops soft-deleted versions; only other registries write it
  *   CONFIG          subject or null   compatibilityLevel and other settings
  *   MODE            subject or null   mode
+ *   CONTEXT         tenant, context   the same; only Confluent's registry needs it
  *   NOOP                              highestIds; other registries skip it
  * </pre>
  *

@@ -16,6 +16,8 @@ class ForeignTopicTest {
     private static final String KEY = "{'keytype':'SCHEMA','subject':'s','version':1,'magic':1}";
     private static final String OLD_KEY = "{'subject':'s','version':1,'magic':1,'keytype':'SCHEMA'}";
     private static final String VALUE = "{'subject':'s','version':1,'id':5,'schema':'a   b','deleted':false}";
+    private static final String CONTEXT_KEY = "{'keytype':'CONTEXT','tenant':'default','context':'.c','magic':0}";
+    private static final String CONTEXT = CONTEXT_KEY + " {'tenant':'default','context':'.c'}";
 
     private final TestRegistry registry = new TestRegistry();
 
@@ -125,8 +127,36 @@ class ForeignTopicTest {
     }
 
     @Test
+    void aContextGetsItsRecordOnce() {
+        registry.register(":.c:s", "a");
+        registry.compactAndRestart();
+        registry.register(":.c:t", "a");
+
+        assertThat(records()).filteredOn(record -> record.contains("CONTEXT")).containsExactly(CONTEXT);
+    }
+
+    @Test
+    void theNextWriteAddsTheRecordThatAContextLacks() {
+        registry.store(KEY.replace("'s'", "':.c:s'"), "{'id':5,'schema':'a'}");
+
+        registry.ask("PUT /config", "{'compatibility':'NONE'}");
+
+        assertThat(records()).contains(CONTEXT);
+    }
+
+    @Test
+    void aContextThatAnotherRegistryHasDeletedGetsItsRecordAgain() {
+        registry.store(CONTEXT_KEY, "{}");
+        registry.store(CONTEXT_KEY, null);
+
+        registry.register(":.c:s", "a");
+
+        assertThat(records()).contains(CONTEXT);
+    }
+
+    @Test
     void recordsOfUnknownTypesAreSkipped() {
-        registry.store("{'keytype':'CONTEXT','tenant':'default','context':'.c','magic':0}", "no JSON");
+        registry.store("{'keytype':'ASSOC','tenant':'default','magic':0}", "no JSON");
 
         assertThat(registry.registry()).isEqualTo(Registry.EMPTY);
     }
