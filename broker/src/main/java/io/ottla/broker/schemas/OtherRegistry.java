@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.rest.Server;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeGroupsRequest;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /** Finds a registry of another kind by its group. It appends without a condition, so an id could get two schemas. */
 final class OtherRegistry {
-    private static final String GROUP = "schema-registry";
+    private static final String GROUP = Server.GROUP;
     private static final String OFFSETS = "__consumer_offsets";
 
     private OtherRegistry() {}

@@ -13,6 +13,7 @@ import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
 import io.ottla.schemas.rest.Rights;
+import io.ottla.schemas.rest.Server;
 import io.ottla.schemas.topic.SchemaTopic;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,8 @@ public final class SchemaService implements Schemas {
     public SchemaService(SchemaEnvironment node, Parser parser, long bytesMax) {
         this.node = node;
         this.parser = parser;
-        this.api = new RestApi(parser, bytesMax);
+        this.api = new RestApi(parser, bytesMax)
+                .servedBy(new Server(() -> node.views().get().image().clusterId(), version()));
         this.leader = new AtomicReference<>(node.leader());
         this.checkers = new WorkQueue(pool("schema-checker", CHECKERS), node.steadyMs());
         this.reader = new TopicReader(node, brokers());
@@ -71,6 +73,11 @@ public final class SchemaService implements Schemas {
         this.writer =
                 new TopicWriter(node, brokers(), reader, new WorkQueue(pool("schema-writer", 1), node.steadyMs()));
         pool("schema-reader", 1).execute(reader::run);
+    }
+
+    private static String version() {
+        return Optional.ofNullable(SchemaService.class.getPackage().getImplementationVersion())
+                .orElse("(unpackaged)");
     }
 
     private Pool pool(String name, int threads) {

@@ -22,8 +22,16 @@ import java.util.stream.Stream;
 /** Decides the id and the version of a schema. An id keeps its schema, and a version keeps its id. */
 public record Registration(Registry registry, Parser parser) {
 
-    /** What the caller of an import names. Another caller may name them too, if they are right. */
-    public record Wish(OptionalInt id, OptionalInt version, Optional<UUID> guid) {}
+    /**
+     * What the caller of an import names. Another caller may name the right id, or the next version.
+     *
+     * @param isForLatest true if the schema has to be the latest version, even if an earlier one has it
+     */
+    public record Wish(OptionalInt id, OptionalInt version, boolean isForLatest, Optional<UUID> guid) {
+        boolean namesVersion() {
+            return isForLatest || version.isPresent();
+        }
+    }
 
     /** Returns the subject's version with this schema, and adds it if there is none. */
     public Decided<Version> register(SubjectName subject, Schema sent, boolean normalize, Wish wish) {
@@ -34,7 +42,7 @@ public record Registration(Registry registry, Parser parser) {
         // A schema that an older registry took may fail the strict parse, and its producers still register it.
         Candidate candidate = Candidate.of(subject, sent, normalize, Format.Strictness.LENIENT, registry, parser);
         Candidate complete = candidate.withContract(candidate.contractIn(registry));
-        Optional<Version> known = find(candidate, false).or(() -> find(complete, false));
+        Optional<Version> known = findWished(candidate, wish).or(() -> findWished(complete, wish));
         // Some clients send 0 for "no id".
         int wishedId = wish.id().orElse(0);
         if (known.isPresent()) {
@@ -51,10 +59,24 @@ public record Registration(Registry registry, Parser parser) {
                     + wish.version().getAsInt());
         }
         Candidate.of(subject, sent, normalize, Format.Strictness.STRICT, registry, parser);
-        checkStorable(subject, complete.schema());
+        Candidate stored = wish.namesVersion()
+                ? complete.withContract(complete.schema().contract().withVersionNumber(number))
+                : complete;
+        checkStorable(subject, stored.schema());
         checkReferencesAreLive(complete);
         new Compatibility(registry, parser, complete).require();
-        return added(newVersion(new VersionKey(subject, number), complete));
+        return added(newVersion(new VersionKey(subject, number), stored));
+    }
+
+    private Optional<Version> findWished(Candidate candidate, Wish wish) {
+        if (!wish.namesVersion()) {
+            return find(candidate, false);
+        }
+        Subject subject = registry.catalog().subject(candidate.subject());
+        Optional<Version> named = wish.isForLatest()
+                ? subject.latest()
+                : subject.version(wish.version().getAsInt());
+        return candidate.findAmong(named.filter(Version::isLive).stream().toList(), registry.catalog(), parser);
     }
 
     private Optional<Version> find(Candidate candidate, boolean alsoDeleted) {
@@ -144,14 +166,30 @@ public record Registration(Registry registry, Parser parser) {
                             + ". Delete that version permanently, or import to another one.");
         }
         if (present.filter(Version::isLive).isPresent()) {
-            return new Decided<>(present.get(), List.of());
+            return new Decided<>(withWishedGuid(present.get(), wish), List.of());
         }
         Schema schema = holder.map(Version::schema).orElse(candidate.schema().withText(sent.text()));
         checkStorable(subject, schema);
-        UUID guid =
-                holder.map(Version::guid).orElseGet(() -> freeGuid(wish.guid().orElseGet(schema::digest), schema));
+        UUID guid = freeGuid(wish.guid().or(() -> holder.map(Version::guid)).orElseGet(schema::digest), schema);
         VersionKey key = new VersionKey(subject, wish.version().orElseGet(() -> nextNumber(subject)));
-        return added(new Version(key, id, guid, schema, false, Map.of()));
+        return added(withWishedGuid(new Version(key, id, guid, schema, false, Map.of()), wish));
+    }
+
+    /** @throws Refusal if the wished GUID would not lead to the version's schema */
+    private Version withWishedGuid(Version version, Wish wish) {
+        UUID wished = wish.guid().orElse(version.guid());
+        boolean leadsThere = wished.equals(version.guid())
+                || registry.catalog()
+                        .withGuid(wished)
+                        .limit(1)
+                        .anyMatch(one -> one.schema().equals(version.schema()));
+        if (!leadsThere) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED,
+                    "The GUID " + wished + " belongs to another schema, or " + version.key()
+                            + " has another one already. Leave out the guid to import the id alone.");
+        }
+        return version;
     }
 
     private Optional<Version> holderOf(String context, int id) {

@@ -9,12 +9,13 @@ import io.ottla.storage.json.CompactJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides changes to the config and the mode of a subject, a context or the whole registry. */
 public record Tuning(Registry registry) {
 
-    /** Settings that {@code update} leaves out stay as they are. */
-    public List<Change> setConfig(SubjectName scope, Config update) {
+    /** Settings that are neither removed nor in {@code update} stay as they are. */
+    public List<Change> setConfig(SubjectName scope, Config update, Set<String> removed) {
         Names.checkScope(scope);
         Refusal.ifReadOnly(registry, scope);
         if (update.alias().isPresent()) {
@@ -23,11 +24,15 @@ public record Tuning(Registry registry) {
             }
             Names.checkSubject(SubjectName.parse(update.alias().get(), scope.context()));
         }
-        Config merged = registry.configs().getOrDefault(scope, Config.EMPTY).overriddenBy(update);
+        Config merged = registry.configs()
+                .getOrDefault(scope, Config.EMPTY)
+                .without(removed)
+                .overriddenBy(update);
         Refusal.ifTooLong("The settings", CompactJson.of(merged.fields()));
-        return merged.equals(registry.configs().get(scope))
+        Optional<Config> left = Optional.of(merged).filter(config -> !config.equals(Config.EMPTY));
+        return left.equals(Optional.ofNullable(registry.configs().get(scope)))
                 ? List.of()
-                : List.of(new Change.SetConfig(scope, Optional.of(merged)));
+                : List.of(new Change.SetConfig(scope, left));
     }
 
     /** Returns the settings that held before. */
@@ -56,9 +61,19 @@ public record Tuning(Registry registry) {
                 : new Decided<>(Mode.READWRITE, List.of());
     }
 
+    /** Deletes the modes of a context and of its subjects, and returns the mode that held for the context. */
+    public Decided<Mode> deleteModesIn(SubjectName context) {
+        return new Decided<>(
+                registry.modeFor(context),
+                registry.modes().keySet().stream()
+                        .filter(scope -> scope.context().equals(context.context()))
+                        .<Change>map(scope -> new Change.SetMode(scope, Optional.empty()))
+                        .toList());
+    }
+
     /** @throws Refusal if it is unset, except for the whole registry, which has defaults */
     private static boolean isSet(Map<SubjectName, ?> settings, SubjectName scope) {
-        if (!settings.containsKey(scope) && !scope.equals(SubjectName.GLOBAL)) {
+        if (!settings.containsKey(scope) && !scope.hasDefaults()) {
             throw Refusal.noSubject(scope);
         }
         return settings.containsKey(scope);
@@ -69,7 +84,7 @@ public record Tuning(Registry registry) {
             return registry.catalog().subject(scope).latest().isPresent();
         }
         return registry.catalog().subjects().entrySet().stream()
-                .anyMatch(subject -> subject.getKey().context().equals(scope.context())
+                .anyMatch(subject -> scope.contains(subject.getKey())
                         && subject.getValue().latest().isPresent());
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of a subject, a context or the whole registry.
@@ -72,6 +73,12 @@ public record Config(Map<String, Object> fields) {
         Map<String, Object> merged = new LinkedHashMap<>(fields);
         merged.putAll(stronger.fields);
         return new Config(merged);
+    }
+
+    public Config without(Set<String> names) {
+        Map<String, Object> rest = new LinkedHashMap<>(fields);
+        rest.keySet().removeAll(names);
+        return new Config(rest);
     }
 
     private Optional<String> text(String name) {

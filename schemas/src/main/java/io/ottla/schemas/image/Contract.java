@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet) {
     public static final Contract NONE = new Contract(Optional.empty(), Optional.empty());
 
+    private static final String VERSION_NUMBER = "confluent:version";
     private static final List<Object> EMPTY_MEANINGS = List.of(Map.of(), Set.of());
 
     /** @throws IllegalArgumentException if one of the two fields is neither an object nor null */
@@ -75,10 +76,23 @@ public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet
             return this;
         }
         Map<Object, Object> others = new LinkedHashMap<>(properties);
-        others.remove("confluent:version");
+        others.remove(VERSION_NUMBER);
         Map<Object, Object> changed = new LinkedHashMap<>(metadata.get());
         changed.put("properties", others);
         return new Contract(Optional.of(changed), ruleSet);
+    }
+
+    public Contract withVersionNumber(int number) {
+        Map<?, ?> numbered = Map.of("properties", Map.of(VERSION_NUMBER, Integer.toString(number)));
+        return overriddenBy(new Contract(Optional.of(numbered), Optional.empty()));
+    }
+
+    /** Tells if one of its rules has this type, such as {@code ENCRYPT}. */
+    public boolean hasRuleOf(String type) {
+        return ruleSet.stream()
+                .flatMap(phases -> phases.values().stream())
+                .flatMap(phase -> phase instanceof List<?> rules ? rules.stream() : Stream.empty())
+                .anyMatch(rule -> rule instanceof Map<?, ?> fields && type.equals(fields.get("type")));
     }
 
     /** A property of the metadata. */

@@ -14,6 +14,9 @@ public record SubjectName(String context, String name) implements Comparable<Sub
     /** Holds the settings of the whole registry. */
     public static final SubjectName GLOBAL = new SubjectName(DEFAULT_CONTEXT, "");
 
+    /** Holds the defaults below those of {@link #GLOBAL}. In Confluent's registry, only these reach named contexts. */
+    public static final SubjectName ALL_CONTEXTS = new SubjectName(".__GLOBAL", "");
+
     public static SubjectName parse(String text) {
         return parse(text, DEFAULT_CONTEXT);
     }
@@ -38,6 +41,16 @@ public record SubjectName(String context, String name) implements Comparable<Sub
         return name.isEmpty();
     }
 
+    /** True for the scopes that have settings even if none was made. */
+    public boolean hasDefaults() {
+        return equals(GLOBAL) || equals(ALL_CONTEXTS);
+    }
+
+    /** Tells if this names the context of {@code subject}, or all contexts. */
+    public boolean contains(SubjectName subject) {
+        return isContext() && (context.equals(subject.context) || equals(ALL_CONTEXTS));
+    }
+
     /** The topic whose ACLs hold for this subject. */
     public String topic() {
         for (String ending : List.of("-key", "-value")) {
@@ -50,7 +63,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
 
     /** The names whose settings hold for this one, the closest first. */
     public List<SubjectName> scopes() {
-        return List.of(this, new SubjectName(context, ""), GLOBAL);
+        return equals(ALL_CONTEXTS) ? List.of(this) : List.of(this, new SubjectName(context, ""), GLOBAL, ALL_CONTEXTS);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.image.Catalog;
+import io.ottla.schemas.image.Reference;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.Subject;
@@ -16,6 +17,7 @@ import io.ottla.schemas.parse.Parser;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -127,17 +129,22 @@ record Call(
         if (!(json.values().get("schema") instanceof String text) || text.isBlank()) {
             throw Refusal.invalidSchema("the body needs the field \"schema\", with the schema's text as a string");
         }
+        Lacking.checkFields(json.values());
         Schema schema;
         try {
             schema = Schema.in(json);
         } catch (IllegalArgumentException | ArithmeticException invalid) {
             throw Refusal.invalidSchema(invalid.getMessage());
         }
+        requireReferences(subject, schema);
+        return schema;
+    }
+
+    void requireReferences(SubjectName subject, Schema schema) {
         schema.references()
                 .forEach(reference -> require(
                         Rights.Operation.DESCRIBE,
                         reference.target(subject.context()).subject()));
-        return schema;
     }
 
     Candidate candidateFor(SubjectName subject, Format.Strictness strictness) {
@@ -178,13 +185,27 @@ record Call(
         return textOf(version, address.parameter("format").or(() -> parser.formOf(sent)));
     }
 
+    /** With {@code referenceFormat=qualified}, their subjects name the context. */
+    private List<Reference> referencesOf(Version version) {
+        if (address.parameter("referenceFormat").filter("qualified"::equals).isEmpty()) {
+            return version.schema().references();
+        }
+        return version.schema().references().stream()
+                .map(one -> new Reference(
+                        one.name(), one.target(version.context()).subject().toString(), one.version()))
+                .toList();
+    }
+
     Map<String, Object> describe(Version version) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("subject", version.subject());
         json.put("version", version.number());
         json.put("id", version.id());
         json.put("guid", version.guid());
-        version.schema().withText(textOf(version)).putInto(json);
+        version.schema()
+                .withText(textOf(version))
+                .withReferences(referencesOf(version))
+                .putInto(json);
         if (version.isDeleted()) {
             json.put("deleted", true);
         }

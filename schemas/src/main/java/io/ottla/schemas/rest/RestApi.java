@@ -38,11 +38,25 @@ public final class RestApi {
 
     private final Parser parser;
     private final long bytesMax;
+    private final List<Route> routes;
 
     /** @param bytesMax the heap that the registry may need. Beyond it, only changes that add nothing are accepted */
     public RestApi(Parser parser, long bytesMax) {
+        this(parser, bytesMax, ROUTES);
+    }
+
+    private RestApi(Parser parser, long bytesMax, List<Route> routes) {
+        this.routes = routes;
         this.parser = parser;
         this.bytesMax = bytesMax;
+    }
+
+    /** Returns this API with the routes that describe its server. */
+    public RestApi servedBy(Server server) {
+        return new RestApi(
+                parser,
+                bytesMax,
+                Stream.concat(routes.stream(), server.routes().stream()).toList());
     }
 
     /** Answers from an image that may be behind: a known id, version or schema, or an address without a route. */
@@ -87,9 +101,10 @@ public final class RestApi {
 
     private Routed route(Request request, Registry registry, Rights rights) {
         Address address = Address.of(request);
+        Lacking.checkParameters(address);
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         boolean isKnownPath = false;
-        for (Route route : ROUTES) {
+        for (Route route : routes) {
             Optional<Map<String, String>> variables = route.match(address.segments());
             if (variables.isPresent() && route.method().equals(method)) {
                 return new Routed(route, new Call(address, variables.get(), request.body(), registry, parser, rights));
@@ -106,6 +121,8 @@ public final class RestApi {
     private static Object contexts(Call call) {
         return call.address()
                 .page(Stream.concat(Stream.of(SubjectName.DEFAULT_CONTEXT), call.catalog().contexts().stream())
-                        .distinct());
+                        .distinct()
+                        .filter(name -> name.startsWith(
+                                call.address().parameter("contextPrefix").orElse(""))));
     }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The routes below {@code /schemas}. A user may read a schema if one of its subjects allows it. */
@@ -35,22 +37,32 @@ final class SchemaRoutes {
                         "GET /schemas/ids/{id}/versions",
                         call -> call.address().page(holders(call).map(SchemaRoutes::placeOf))),
                 Route.reading("GET /schemas/guids/{guid}", call -> schemaOf(call, withGuid(call)))
-                        .lasting());
+                        .lasting(),
+                Route.reading("GET /schemas/guids/{guid}/ids", SchemaRoutes::idsWithGuid));
     }
 
     private static Object schemas(Call call) {
         Address address = call.address();
+        Map<SubjectName, List<SubjectName>> aliases = address.flag("aliases") ? aliasesByTarget(call) : Map.of();
+        Predicate<SubjectName> isSelected = name -> address.selects(name)
+                || aliases.getOrDefault(name, List.of()).stream().anyMatch(address::selects);
         List<Version> versions = address.page(call.catalog().subjects().entrySet().stream()
-                .filter(subject -> address.selects(subject.getKey()) && call.mayRead(subject.getKey()))
+                .filter(subject -> isSelected.test(subject.getKey()) && call.mayRead(subject.getKey()))
                 .map(Map.Entry::getValue)
                 .flatMap(subject -> address.flag("latestOnly")
                         ? subject.newestFirst().filter(address::shows).limit(1)
-                        : subject.oldestFirst().filter(address::shows)));
+                        : subject.oldestFirst().filter(address::shows))
+                .filter(version -> address.parameter("ruleType").stream()
+                        .allMatch(version.schema().contract()::hasRuleOf)));
         List<Object> described = new ArrayList<>();
         long length = 0;
         for (Version version : versions) {
             Map<String, Object> json = call.describe(version);
             described.add(json);
+            if (aliases.containsKey(version.subject())) {
+                json.put("aliases", aliases.get(version.subject()));
+                length += json.get("aliases").toString().length();
+            }
             length += version.schema().withText((String) json.get("schema")).length();
             // Another form needs a parse, which reads the references too.
             length += address.parameter("format").isPresent() ? Imports.lengthOf(version, call.catalog()) : 0;
@@ -62,6 +74,12 @@ final class SchemaRoutes {
             }
         }
         return described;
+    }
+
+    private static Map<SubjectName, List<SubjectName>> aliasesByTarget(Call call) {
+        return call.registry().configs().keySet().stream()
+                .filter(name -> !call.registry().unalias(name).equals(name) && call.mayRead(name))
+                .collect(Collectors.groupingBy(call.registry()::unalias, TreeMap::new, Collectors.toList()));
     }
 
     private static Object schemaWithId(Call call) {
@@ -93,15 +111,28 @@ final class SchemaRoutes {
     }
 
     private static Version withGuid(Call call) {
+        Version found = allWithGuid(call)
+                .findFirst()
+                .orElseThrow(() -> notFound(call.variables().get("guid")));
+        return readable(call, found, allWithGuid(call));
+    }
+
+    private static Object idsWithGuid(Call call) {
+        return allWithGuid(call)
+                .filter(version -> call.mayRead(version.subject()))
+                .sorted(Comparator.comparing(Version::context).thenComparingInt(Version::id))
+                .map(version -> new TreeMap<>(Map.of("context", version.context(), "id", version.id())))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Version> allWithGuid(Call call) {
         String text = call.variables().get("guid");
-        UUID guid;
         try {
-            guid = UUID.fromString(text);
+            return call.catalog().withGuid(UUID.fromString(text));
         } catch (IllegalArgumentException invalid) {
             throw notFound(text);
         }
-        Version found = call.catalog().withGuid(guid).findFirst().orElseThrow(() -> notFound(text));
-        return readable(call, found, call.catalog().withGuid(guid));
     }
 
     private static Version readable(Call call, Version found, Stream<Version> others) {

@@ -9,10 +9,12 @@ import io.ottla.schemas.image.Config;
 import io.ottla.schemas.image.Level;
 import io.ottla.schemas.image.Mode;
 import io.ottla.schemas.image.SubjectName;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The routes below {@code /config} and {@code /mode}, each for the whole registry and for a subject or context. */
@@ -41,7 +43,7 @@ final class SettingRoutes {
 
     private static boolean needsOwn(Call call) {
         return call.variables().containsKey("subject")
-                && !call.scope().equals(SubjectName.GLOBAL)
+                && !call.scope().hasDefaults()
                 && !call.address().flag("defaultToGlobal");
     }
 
@@ -57,24 +59,36 @@ final class SettingRoutes {
     private static Decided<Response> setConfig(Call call) {
         SubjectName scope = scope(call, Rights.Operation.ALTER_CONFIGS);
         Map<String, Object> update = new LinkedHashMap<>();
-        call.json().forEach((name, value) -> {
-            if (value != null && (name.equals(LEVEL_IN_PUT) || name.equals(Config.LEVEL))) {
-                update.put(Config.LEVEL, levelOf(value).name());
-            } else if (value != null && Config.TYPES.containsKey(name)) {
-                if (!Config.TYPES.get(name).isInstance(value)) {
-                    throw new Refusal(Reason.INVALID_CONFIG, "The setting " + name + " has a value of the wrong type.");
-                }
-                update.put(name, value);
+        Set<String> removed = new HashSet<>();
+        call.json().forEach((given, value) -> {
+            String name = given.equals(LEVEL_IN_PUT) ? Config.LEVEL : given;
+            if (isSetting(name) && value == null) {
+                removed.add(name);
+            } else if (isSetting(name)) {
+                update.put(name, checked(name, value));
             }
         });
-        if (update.isEmpty()) {
+        if (update.isEmpty() && removed.isEmpty()) {
             throw new Refusal(
                     Reason.INVALID_CONFIG,
                     "Invalid compatibility level: the body has neither \"compatibility\" nor another known setting.");
         }
-        List<Change> changes = new Tuning(call.registry()).setConfig(scope, new Config(update));
+        List<Change> changes = new Tuning(call.registry()).setConfig(scope, new Config(update), removed);
         Optional.ofNullable(update.remove(Config.LEVEL)).ifPresent(level -> update.put(LEVEL_IN_PUT, level));
         return Route.answer(update, changes);
+    }
+
+    private static boolean isSetting(String name) {
+        return name.equals(Config.LEVEL) || Config.TYPES.containsKey(name) || Lacking.SETTINGS.containsKey(name);
+    }
+
+    /** Returns the value as it is stored. */
+    private static Object checked(String name, Object value) {
+        Lacking.checkSetting(name, value);
+        if (!Config.TYPES.getOrDefault(name, Object.class).isInstance(value)) {
+            throw new Refusal(Reason.INVALID_CONFIG, "The setting " + name + " has a value of the wrong type.");
+        }
+        return name.equals(Config.LEVEL) ? levelOf(value).name() : value;
     }
 
     private static Level levelOf(Object value) {
@@ -112,7 +126,11 @@ final class SettingRoutes {
     }
 
     private static Decided<Response> deleteMode(Call call) {
-        Decided<Mode> decided = new Tuning(call.registry()).deleteMode(scope(call, Rights.Operation.ALTER_CONFIGS));
+        SubjectName scope = scope(call, Rights.Operation.ALTER_CONFIGS);
+        Tuning tuning = new Tuning(call.registry());
+        Decided<Mode> decided = scope.isContext() && call.address().flag("recursive")
+                ? tuning.deleteModesIn(scope)
+                : tuning.deleteMode(scope);
         return Route.answer(Map.of("mode", decided.result()), decided.changes());
     }
 }

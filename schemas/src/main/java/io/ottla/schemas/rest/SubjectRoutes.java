@@ -5,19 +5,15 @@ import io.ottla.schemas.decide.Decided;
 import io.ottla.schemas.decide.Deletion;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
-import io.ottla.schemas.decide.Registration;
 import io.ottla.schemas.format.Format;
-import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.Subject;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
-import io.ottla.storage.json.JsonFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -37,7 +33,7 @@ final class SubjectRoutes {
                 Route.reading("POST /subjects/{subject}", SubjectRoutes::lookUp).lasting(),
                 Route.changing("DELETE /subjects/{subject}", SubjectRoutes::deleteSubject),
                 Route.reading("GET " + VERSIONS, SubjectRoutes::versions),
-                Route.changing("POST " + VERSIONS, SubjectRoutes::register).lastingIf(SubjectRoutes::asksOnlyForId),
+                Route.changing("POST " + VERSIONS, RegistrationRoute::register).lastingIf(RegistrationRoute::lasts),
                 Route.reading("GET " + VERSION, call -> call.describe(version(call)))
                         .lastingIf(isFixed),
                 Route.reading("GET " + VERSION + "/schema", call -> Response.ofText(call.textOf(version(call))))
@@ -63,11 +59,12 @@ final class SubjectRoutes {
 
     private static Object versions(Call call) {
         SubjectName name = call.subject(Rights.Operation.DESCRIBE);
+        boolean deletedAsNegative = call.address().flag("deletedAsNegative");
         List<Integer> numbers = call.catalog()
                 .subject(name)
                 .oldestFirst()
-                .filter(call.address()::shows)
-                .map(Version::number)
+                .filter(version -> deletedAsNegative || call.address().shows(version))
+                .map(version -> deletedAsNegative && version.isDeleted() ? -version.number() : version.number())
                 .toList();
         if (numbers.isEmpty()) {
             throw Refusal.noSubject(name);
@@ -84,7 +81,8 @@ final class SubjectRoutes {
         Version version = call.version(call.subject(Rights.Operation.DESCRIBE), true);
         return call.address()
                 .page(call.catalog()
-                        .referringTo(version.key())
+                        .everReferringTo(version.key())
+                        .filter(call.address()::shows)
                         .map(Version::id)
                         .distinct()
                         .sorted());
@@ -121,41 +119,6 @@ final class SubjectRoutes {
                                 .equals(Optional.of(values.get(i)))))
                 .findFirst();
         return call.describe(found.orElseThrow(() -> new Refusal(Reason.NO_SCHEMA, "Schema not found")));
-    }
-
-    private static Decided<Response> register(Call call) {
-        SubjectName name = call.subject(Rights.Operation.WRITE);
-        JsonFields json = new JsonFields(call.json());
-        Schema sent = call.schemaFor(name, json);
-        Decided<Version> decided = new Registration(call.registry(), call.parser())
-                .register(name, sent, call.address().flag("normalize"), wishIn(json));
-        Map<String, Object> answer = call.describe(decided.result());
-        answer.remove("subject");
-        answer.put("schema", call.textLike(sent, decided.result()));
-        return Route.answer(answer, decided.changes());
-    }
-
-    /**
-     * A known schema's id stays right, even if another node has deleted its version. But the registration would then add
-     * a version, so a node that can catch up does so.
-     */
-    private static boolean asksOnlyForId(Call call, Reach reach) {
-        return reach != Reach.WHOLE;
-    }
-
-    /** Clients send -1 for "no id", and 0 or -1 for "no version". */
-    private static Registration.Wish wishIn(JsonFields json) {
-        try {
-            int id = json.has("id") ? json.integer("id") : -1;
-            int version = json.has("version") ? json.integer("version") : 0;
-            String guid = json.has("guid") ? json.text("guid") : "";
-            return new Registration.Wish(
-                    id < 0 ? OptionalInt.empty() : OptionalInt.of(id),
-                    version < 1 ? OptionalInt.empty() : OptionalInt.of(version),
-                    guid.isEmpty() ? Optional.empty() : Optional.of(UUID.fromString(guid)));
-        } catch (IllegalArgumentException | ArithmeticException invalid) {
-            throw Refusal.invalidSchema("its id and version must be numbers of 32 bits, and its guid a UUID");
-        }
     }
 
     private static Decided<Response> deleteSubject(Call call) {

@@ -12,6 +12,7 @@ import io.ottla.schemas.rest.RestApi;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +82,19 @@ class RegistryEndpointTest {
     @Test
     void anUnknownRouteHasTheBodyOfAnError() {
         assertThat(registry.get("/associations/resources/-/orders")).startsWith("404 {\"error_code\":404,");
+    }
+
+    @Test
+    void theServerNamesItsClusterAndVersion() throws Exception {
+        String clusterId;
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            clusterId = admin.describeCluster().clusterId().get();
+        }
+
+        assertThat(registry.get("/v1/metadata/id"))
+                .isEqualTo("200 {\"id\":\"\",\"scope\":{\"clusters\":{\"kafka-cluster\":\"" + clusterId
+                        + "\",\"schema-registry-cluster\":\"schema-registry\"},\"path\":[]}}");
+        assertThat(registry.get("/v1/metadata/version")).startsWith("200 ").contains("\"version\":", "\"commitId\":");
     }
 
     @Test
