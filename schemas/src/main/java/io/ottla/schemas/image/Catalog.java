@@ -22,7 +22,7 @@ public final class Catalog {
 
     private final TreePMap<SubjectName, Subject> subjects;
     private final PMap<VersionKey, Long> offsets;
-    /** Its terms are a version's id, its GUID and digest, and the keys of the versions that it refers to. */
+    /** Its terms are a version's id, its GUIDs and digest, and the keys of the versions that it refers to. */
     private final Index index;
 
     private final long bytes;
@@ -72,9 +72,13 @@ public final class Catalog {
         return find(Term.ofId(context, id));
     }
 
-    /** The versions in all contexts that have this GUID, the last stored first. */
+    /** The versions in all contexts that have this GUID, the last stored first; then those that are also known by it. */
     public Stream<Version> withGuid(UUID guid) {
-        return find(Term.ofGuid(guid)).filter(version -> version.guid().equals(guid));
+        return Stream.concat(
+                find(Term.ofGuid(guid)).filter(version -> version.guid().equals(guid)),
+                find(Term.ofGuid(guid))
+                        .filter(version ->
+                                !version.guid().equals(guid) && version.guids().anyMatch(guid::equals)));
     }
 
     /** The versions in a context that have exactly this schema. */
@@ -160,8 +164,8 @@ public final class Catalog {
     private static Set<Term> termsOf(Version version) {
         Set<Term> terms = new LinkedHashSet<>(List.of(
                 Term.ofId(version.context(), version.id()),
-                Term.ofGuid(version.guid()),
                 Term.ofGuid(version.schema().digest())));
+        version.guids().map(Term::ofGuid).forEach(terms::add);
         version.schema()
                 .references()
                 .forEach(reference -> terms.add(Term.ofReference(reference.target(version.context()))));

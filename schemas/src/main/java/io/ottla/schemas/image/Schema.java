@@ -1,10 +1,6 @@
 package io.ottla.schemas.image;
 
 import io.ottla.storage.json.JsonFields;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,26 +83,9 @@ public record Schema(String type, String text, List<Reference> references, Contr
         return new Schema(type, text, references, other);
     }
 
-    /** The MD5 of all but the type. Without a contract, it is the GUID that Confluent's registry gives the schema. */
+    /** The MD5 of all but the type, which is the GUID that Confluent's registry gives the schema. */
     public UUID digest() {
-        MessageDigest md5 = md5();
-        md5.update(text.getBytes(StandardCharsets.UTF_8));
-        for (Reference reference : references) {
-            md5.update((reference.name() + reference.subject()).getBytes(StandardCharsets.UTF_8));
-            md5.update(ByteBuffer.allocate(Integer.BYTES)
-                    .putInt(reference.version())
-                    .array());
-        }
-        ByteBuffer digest = ByteBuffer.wrap(md5.digest(contract.text().getBytes(StandardCharsets.UTF_8)));
-        return new UUID(digest.getLong(), digest.getLong());
-    }
-
-    private static MessageDigest md5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("the GUIDs of schemas need MD5, which this JVM lacks", missing);
-        }
+        return Digests.of(this);
     }
 
     /** The characters of all its texts. */

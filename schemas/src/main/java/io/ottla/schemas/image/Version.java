@@ -2,6 +2,7 @@ package io.ottla.schemas.image;
 
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A schema under a subject.
@@ -27,6 +28,15 @@ public record Version(
 
     public boolean isLive() {
         return !isDeleted;
+    }
+
+    /** Its GUID, and those that other registries and releases give a schema with metadata or rules. Records may have any. */
+    public Stream<UUID> guids() {
+        return schema.contract().equals(Contract.NONE)
+                ? Stream.of(guid)
+                : Stream.concat(
+                        Stream.of(guid, schema.digest(), Digests.asInRelease1(schema)),
+                        Digests.storedIn(otherFields).stream());
     }
 
     public Version deleted() {

@@ -3,6 +3,7 @@ package io.ottla.schemas.topic;
 import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Change;
 import io.ottla.schemas.image.Config;
+import io.ottla.schemas.image.Digests;
 import io.ottla.schemas.image.Mode;
 import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.Subject;
@@ -98,7 +99,9 @@ final class Values {
     private static Version versionIn(VersionKey key, Map<String, Object> value) {
         JsonFields json = new JsonFields(value);
         Schema schema = Schema.in(json);
-        UUID guid = json.has("guid") ? UUID.fromString(json.text("guid")) : schema.digest();
+        UUID guid = json.has("guid")
+                ? UUID.fromString(json.text("guid"))
+                : Digests.storedIn(value).orElseGet(schema::digest);
         boolean isDeleted = json.has("deleted") && json.get("deleted", Boolean.class);
         return new Version(key, json.integer("id"), guid, schema, isDeleted, without(value, FIELDS_OF_VERSION));
     }
