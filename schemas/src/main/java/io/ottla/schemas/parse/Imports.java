@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the texts that a schema refers to, directly or through others. Of two with the same name, the first counts. */
+/**
+ * Collects the texts that a schema refers to, directly or through others. Of two with the same name, the first counts.
+ * They differ only for a stored schema, since a new one has to pass {@link ReferenceNames}.
+ */
 public final class Imports {
 
     /** Finds the schema of a version, also a soft-deleted one. */

@@ -61,6 +61,9 @@ public final class Parser {
         }
         Job job = new Job(
                 formatOf(schema.type()), Imports.sourceOf(schema, subject.context(), catalog::schema), strictness);
+        if (strictness == Format.Strictness.STRICT) {
+            ReferenceNames.check(schema, subject.context(), catalog::schema);
+        }
         Optional<Handle> parsed = heap.parse(job, heap.newBytesMax());
         if (parsed.isEmpty() && strictness == Format.Strictness.LENIENT && hasOversizedVersion(subject, catalog)) {
             parsed = heap.parse(job, heap.storedBytesMax());

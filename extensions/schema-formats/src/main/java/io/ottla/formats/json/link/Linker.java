@@ -70,7 +70,11 @@ public final class Linker {
         if (!schema.isObject() && !schema.isBoolean()) {
             throw new InvalidSchemaException("the schema must be an object, true or false");
         }
-        return new Linker(new Places(schema, imports, footprint), strictness, footprint).link(schema);
+        Places places = new Places(schema, imports, footprint);
+        if (strictness == Strictness.STRICT) {
+            places.checkAddresses();
+        }
+        return new Linker(places, strictness, footprint).link(schema);
     }
 
     private Node link(JsonNode schema) throws InvalidSchemaException {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.link.Place.Document;
 import io.ottla.formats.json.link.Place.Resource;
+import io.ottla.formats.json.text.Printing;
 import io.ottla.schemas.format.Footprint;
+import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -24,18 +26,37 @@ final class Places {
     private final Map<String, Resource> importsByAddress = new HashMap<>();
     private final Map<String, Resource> byId = new HashMap<>();
 
+    private final List<Resource> imports = new ArrayList<>();
     private final Footprint footprint;
+    private final Resource top;
 
-    Places(JsonNode schema, Map<String, JsonNode> imports, Footprint footprint) {
+    Places(JsonNode schema, Map<String, JsonNode> texts, Footprint footprint) {
         this.footprint = footprint;
-        Resource top = addDocument(new Document(Optional.empty()), schema, "", Draft.UNSTATED);
-        imports.forEach((given, json) -> {
-            String name = Addresses.withoutFragment(given);
-            String address = Addresses.resolve(top.address, name);
+        top = addDocument(new Document(Optional.empty()), schema, "", Draft.UNSTATED);
+        texts.forEach((given, json) -> {
+            String address = addressOf(given);
             Resource imported = addDocument(new Document(Optional.of(given)), json, address, top.draft);
-            importsByName.putIfAbsent(name, imported);
+            imports.add(imported);
+            importsByName.putIfAbsent(Addresses.withoutFragment(given), imported);
             importsByAddress.putIfAbsent(address, imported);
         });
+    }
+
+    /** Refuses two imports that differ, and whose names are spellings of one address. */
+    void checkAddresses() throws InvalidSchemaException {
+        for (Resource imported : imports) {
+            Resource first = importsByAddress.get(addressOf(imported.document.importName.orElseThrow()));
+            if (!first.json.equals(imported.json)) {
+                throw new InvalidSchemaException(
+                        "the references " + Printing.quoted(first.document.importName.orElseThrow()) + " and "
+                                + Printing.quoted(imported.document.importName.orElseThrow())
+                                + " have one address, but are two schemas. Let both refer to the same version");
+            }
+        }
+    }
+
+    private String addressOf(String importName) {
+        return Addresses.resolve(top.address, Addresses.withoutFragment(importName));
     }
 
     /** The object is a subschema of a place, or a result of {@link #find}. */
