@@ -2,6 +2,7 @@ package io.ottla.schemas.decide;
 
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.image.Config;
@@ -13,6 +14,7 @@ import io.ottla.schemas.parse.Parser;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks a candidate against earlier versions, by the level of its subject. Each check has an instance of its own. */
 public final class Compatibility {
@@ -44,8 +46,11 @@ public final class Compatibility {
                                 version.schema().contract().property(group).equals(contract.property(group)))
                         .orElse(true))
                 .iterator();
+        Optional<Version> latest = Optional.empty();
         while (earlier.hasNext()) {
-            List<String> problems = problemsWith(earlier.next());
+            Version version = earlier.next();
+            List<String> problems = problemsWith(version, latest);
+            latest = latest.or(() -> Optional.of(version));
             if (!problems.isEmpty() || !config.level().isTransitive()) {
                 return problems;
             }
@@ -54,6 +59,11 @@ public final class Compatibility {
     }
 
     public List<String> problemsWith(Version earlier) {
+        return problemsWith(earlier, Optional.empty());
+    }
+
+    /** @param latest a later version, which the candidate fits */
+    private List<String> problemsWith(Version earlier, Optional<Version> latest) {
         if (config.level() == Level.NONE) {
             return List.of();
         }
@@ -72,16 +82,41 @@ public final class Compatibility {
         }
         List<String> problems = new ArrayList<>();
         for (Direction direction : config.level().directions()) {
-            String reader = switch (direction) {
-                case BACKWARD -> "A reader with the new schema fails on records of " + version;
-                case FORWARD -> "A reader with " + version + " fails on records of the new schema";
-            };
-            candidate.parsed().compareWith(parsed, direction, effort).stream()
+            List<Incompatibility> found = candidate.parsed().compareWith(parsed, direction, effort);
+            boolean isInherited = found.stream().anyMatch(Incompatibility::isMisreading)
+                    && latest.filter(later -> misreads(later, parsed, direction))
+                            .isPresent();
+            found.stream()
+                    .filter(one -> !(isInherited && one.isMisreading()))
                     .limit(MESSAGES_MAX)
-                    .forEach(one -> problems.add(reader + ", at " + cut(one.place()) + ": " + cut(one.problem()) + ". "
-                            + cut(one.remedy())));
+                    .forEach(one -> problems.add(sentences(one, direction, version)));
         }
         return problems;
+    }
+
+    /**
+     * Tells if two stored versions misread each other. Some registries allow that. No schema agrees with both, so a
+     * candidate follows the later one.
+     */
+    private boolean misreads(Version later, ParsedSchema earlier, Direction direction) {
+        try {
+            return parser.parse(later, registry.catalog(), effort).compareWith(earlier, direction, effort).stream()
+                    .anyMatch(Incompatibility::isMisreading);
+        } catch (InvalidSchemaException invalid) {
+            throw new IllegalStateException("The version was compared once already", invalid);
+        }
+    }
+
+    private static String sentences(Incompatibility one, Direction direction, String version) {
+        String verb = switch (one.harm()) {
+            case FAILS -> " fails on";
+            case MISREADS -> " misreads";
+        };
+        String reader = switch (direction) {
+            case BACKWARD -> "A reader with the new schema" + verb + " records of " + version;
+            case FORWARD -> "A reader with " + version + verb + " records of the new schema";
+        };
+        return reader + ", at " + cut(one.place()) + ": " + cut(one.problem()) + ". " + cut(one.remedy());
     }
 
     /** @throws Refusal if the candidate may not be the next version */

@@ -42,6 +42,15 @@ final class Mismatches {
                 "Keep " + before + ", and put the new type into a new field with a default.");
     }
 
+    Incompatibility meaning(Place place, Meaning reader, Meaning writer) {
+        Meaning before = isReaderNew ? writer : reader;
+        return new Incompatibility(
+                place.toString(),
+                "the new schema changes the logical type from " + before + " to " + (isReaderNew ? reader : writer),
+                "Keep " + before + ", and put the new type into a new field with a default.",
+                Incompatibility.Harm.MISREADS);
+    }
+
     Incompatibility branch(Place place, Schema written) {
         String type = describe(written);
         return isReaderNew

@@ -4,7 +4,9 @@ import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -15,7 +17,8 @@ import org.apache.avro.SchemaCompatibility;
 /**
  * Finds where a reader's schema fails on a writer's, with the verdicts of Avro's {@link SchemaCompatibility}. That class
  * cannot be stopped, doubles its list of problems with each level of a type that is used twice, and names no field inside
- * a union. Each comparison has an instance of its own.
+ * a union. It also
+ * ignores logical types, which count here. Each comparison has an instance of its own.
  */
 final class Resolution {
     private static final int PROBLEMS_MAX = 20;
@@ -27,13 +30,16 @@ final class Resolution {
     private static final int STEPS_TO_KEEP = 20;
 
     /** A problem, put into words only if it is reported. A union drops those of the types that it tries in vain. */
-    private interface Problem extends Supplier<Incompatibility> {}
+    private record Problem(boolean isMisreading, Supplier<Incompatibility> words) {}
 
     private final Mismatches mismatches;
     private final Effort effort;
 
     /** The problems of each pair of named types. A pair that is being compared has none so far. */
     private final Map<Schema.SeenPair, List<Problem>> compared = new HashMap<>();
+
+    /** Avro copies a property at each call, and a wrong scale may be a long list. */
+    private final IdentityHashMap<Schema, Meaning> meanings = new IdentityHashMap<>();
 
     private int callsDeep;
 
@@ -44,7 +50,7 @@ final class Resolution {
 
     List<Incompatibility> problems(Schema reader, Schema writer, Place place) {
         return compare(reader, writer, place).stream()
-                .map(Problem::get)
+                .map(problem -> problem.words().get())
                 .distinct()
                 .toList();
     }
@@ -74,19 +80,24 @@ final class Resolution {
                 : problem(() -> mismatches.branch(place, writer));
     }
 
-    /** If no type of the union fits, the problems are those of the first with the writer's kind and name. */
+    /**
+     * A reader takes a type that it does not fail on, even if another has the writer's meaning. If it fails on all, the
+     * problems are those of the first with the writer's kind and name.
+     */
     private List<Problem> anyBranch(Schema union, Schema writer, Place place) {
         Integer namesake = union.getIndexNamed(writer.getFullName());
-        if (namesake != null
-                && compare(union.getTypes().get(namesake), writer, place).isEmpty()) {
-            return List.of();
+        if (namesake != null) {
+            List<Problem> problems = compare(union.getTypes().get(namesake), writer, place);
+            if (hasNoFailure(problems)) {
+                return problems;
+            }
         }
         List<Problem> nearest = List.of();
         for (Schema reader : union.getTypes()) {
             effort.spend(1);
             if (isPromoted(reader, writer) || (reader.getType() == writer.getType() && namesMatch(reader, writer))) {
                 List<Problem> problems = compare(reader, writer, place);
-                if (problems.isEmpty()) {
+                if (hasNoFailure(problems)) {
                     return problems;
                 }
                 nearest = nearest.isEmpty() ? problems : nearest;
@@ -97,14 +108,25 @@ final class Resolution {
 
     private List<Problem> single(Schema reader, Schema writer, Place place) {
         if (reader.getType() != writer.getType()) {
-            return isPromoted(reader, writer) ? List.of() : problem(() -> mismatches.type(place, reader, writer));
+            return isPromoted(reader, writer)
+                    ? meaning(reader, writer, place)
+                    : problem(() -> mismatches.type(place, reader, writer));
         }
         return switch (reader.getType()) {
             case ARRAY -> compare(reader.getElementType(), writer.getElementType(), place);
             case MAP -> compare(reader.getValueType(), writer.getValueType(), place);
             case RECORD, ENUM, FIXED -> named(reader, writer, place.inside(reader));
-            case NULL, BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES, STRING, UNION -> List.of();
+            case INT, LONG, BYTES, STRING -> meaning(reader, writer, place);
+            case NULL, BOOLEAN, FLOAT, DOUBLE, UNION -> List.of();
         };
+    }
+
+    private List<Problem> meaning(Schema reader, Schema writer, Place place) {
+        Meaning read = meanings.computeIfAbsent(reader, Meaning::of);
+        Meaning written = meanings.computeIfAbsent(writer, Meaning::of);
+        return read.reads(written)
+                ? List.of()
+                : kept(new Problem(true, () -> mismatches.meaning(place, read, written)));
     }
 
     private static boolean isPromoted(Schema reader, Schema writer) {
@@ -143,6 +165,8 @@ final class Resolution {
             problems = joined(problems, symbols(reader, writer, place));
         } else if (reader.getFixedSize() != writer.getFixedSize()) {
             problems = joined(problems, problem(() -> mismatches.size(place, reader, writer)));
+        } else {
+            problems = joined(problems, meaning(reader, writer, place));
         }
         compared.put(pair, problems);
         return problems;
@@ -172,17 +196,27 @@ final class Resolution {
                 : problem(() -> mismatches.symbols(place, reader, writer));
     }
 
-    private List<Problem> problem(Problem problem) {
+    private static boolean hasNoFailure(List<Problem> problems) {
+        return problems.stream().allMatch(Problem::isMisreading);
+    }
+
+    private List<Problem> problem(Supplier<Incompatibility> failure) {
+        return kept(new Problem(false, failure));
+    }
+
+    private List<Problem> kept(Problem problem) {
         effort.spend(STEPS_TO_KEEP);
         return List.of(problem);
     }
 
     private static List<Problem> joined(List<Problem> first, List<Problem> second) {
-        if (second.isEmpty() || first.size() == PROBLEMS_MAX) {
+        if (second.isEmpty()
+                || (first.size() == PROBLEMS_MAX && (!first.getLast().isMisreading() || hasNoFailure(second)))) {
             return first;
         }
         return Stream.concat(first.stream(), second.stream())
                 .distinct()
+                .sorted(Comparator.comparing(Problem::isMisreading))
                 .limit(PROBLEMS_MAX)
                 .toList();
     }

@@ -19,33 +19,45 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verdicts on changes, and their words. A table names the places that break, or - for none. */
 class ComparingTest {
-    private static final List<String> FAMILIES = List.of(
-            "int32 int64 uint32 uint64 bool E F",
+    /** Each line has a type, and the others that read all its values. */
+    private static final List<String> READERS = List.of(
+            "bool int32 int64 uint32 uint64 E F",
+            "int32 int64 E F",
+            "E int32 int64 F",
+            "F int32 int64 E",
+            "uint32 int64 uint64",
+            "int64",
+            "uint64",
             "sint32 sint64",
-            "fixed32 sfixed32",
-            "fixed64 sfixed64",
+            "sint64",
+            "fixed32",
+            "sfixed32",
+            "fixed64",
+            "sfixed64",
             "string bytes",
+            "bytes",
             "float",
             "double",
             "B",
             "C",
-            "map<int32,string> map<bool,bytes>",
+            "map<bool,string> map<int32,bytes>",
+            "map<int32,bytes>",
             "map<string,string>",
             "map<int32,B>");
 
     @Test
-    void aTypeMayChangeWithinItsFamilyOnly() throws Exception {
-        Map<ParsedSchema, String> families = new LinkedHashMap<>();
-        for (String family : FAMILIES) {
-            for (String type : family.split(" ", -1)) {
-                String others = "message B {} message C {} enum E { Y = 0; } enum F { Z = 0; }";
-                families.put(parse(PROTO3 + "message A { " + type + " a = 1; }" + others), family);
-            }
+    void aTypeMayChangeOnlyToOneThatReadsAllItsValues() throws Exception {
+        Map<List<String>, ParsedSchema> schemas = new LinkedHashMap<>();
+        for (String line : READERS) {
+            List<String> types = List.of(line.split(" ", -1));
+            String others = "message B {} message C {} enum E { Y = 0; } enum F { Z = 0; }";
+            schemas.put(types, parse(PROTO3 + "message A { " + types.getFirst() + " a = 1; }" + others));
         }
-        families.forEach((newer, family) ->
-                families.forEach((earlier, earlierFamily) -> assertThat(places(newer, earlier, Direction.BACKWARD))
+
+        schemas.forEach((newTypes, newer) ->
+                schemas.forEach((readers, earlier) -> assertThat(places(newer, earlier, Direction.BACKWARD))
                         .as("%s after %s", newer.text(), earlier.text())
-                        .isEqualTo(family.equals(earlierFamily) ? "-" : "A.a")));
+                        .isEqualTo(readers.contains(newTypes.getFirst()) ? "-" : "A.a")));
     }
 
     @ParameterizedTest
@@ -54,9 +66,17 @@ class ComparingTest {
             3 | bool a = 1;                        | bool b = 2;                           | -   | -
             3 | bool a = 1;                        | bool renamed = 1;                     | -   | -
             3 | bool a = 1;                        | optional bool a = 1;                  | -   | -
-            3 | bool a = 1;                        | repeated bool a = 1;                  | -   | -
+            3 | bool a = 1;                        | repeated bool a = 1;                  | -   | A.a
             3 | optional bool a = 1;               | repeated bool a = 1;                  | A.a | A.a
-            2 | optional bytes a = 1;              | repeated bytes a = 1;                 | -   | -
+            2 | optional bytes a = 1;              | repeated bytes a = 1;                 | -   | A.a
+            3 | A a = 1;                           | repeated A a = 1;                     | -   | A.a
+            2 | optional bool a = 1;               | optional bool a = 1 [default = true]; | A.a | A.a
+            2 | optional bool a = 1;               | optional bool a = 1 [default = false]; | -  | -
+            3 | bool a = 1; bool b = 2;            | bool b = 1; bool a = 2;               | A.b A.a | A.b A.a
+            3 | bool a = 1;                        | bool old_a = 1; string a = 2;         | -   | -
+            3 | E e = 1; enum E { Z = 0; P = 1; }  | E e = 1; enum E { Z = 0; N = 1; P = 2; } | A.e | A.e
+            3 | E e = 1; enum E { Z = 0; P = 1; }  | E e = 1; enum E { Z = 0; Q = 1; N = 2; } | - | -
+            2 | optional E e = 1; enum E { X = 1; Y = 2; } | optional E e = 1; enum E { Y = 2; X = 1; } | A.e | A.e
             2 | ;                                  | required bool a = 1;                  | A.a | A.a
             2 | required bool a = 1;               | ;                                     | A.a | A.a
             2 | required bool a = 1;               | optional bool a = 1;                  | -   | A.a
@@ -83,11 +103,16 @@ class ComparingTest {
     }
 
     @Test
-    void thePackageAndTheOrderOfMessagesMayChange() throws Exception {
+    void theOrderOfMessagesMayChangeAndThePackageMayNot() throws Exception {
         ParsedSchema before = parse(PROTO3 + "package p; message A { B b = 1; } message B { A a = 1; }");
-        ParsedSchema after = parse(PROTO3 + "package q; message B { A a = 1; } message A { B b = 1; }");
+        String reordered = "message B { A a = 1; } message A { B b = 1; }";
 
-        assertThat(places(after, before, Direction.BACKWARD)).isEqualTo("-");
+        for (Direction direction : Direction.values()) {
+            assertThat(places(parse(PROTO3 + "package p;" + reordered), before, direction))
+                    .isEqualTo("-");
+            assertThat(places(parse(PROTO3 + "package q;" + reordered), before, direction))
+                    .isEqualTo("the package");
+        }
     }
 
     @Test

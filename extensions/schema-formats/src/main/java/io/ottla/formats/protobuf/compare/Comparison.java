@@ -32,6 +32,8 @@ public final class Comparison {
     private final FileDescriptor writerFile;
     private final Effort effort;
     private final Findings findings;
+    private final Misreadings misreadings;
+    private final Values values;
     private final Set<Pair> seen = new HashSet<>();
     private final Deque<Pair> waiting = new ArrayDeque<>();
 
@@ -40,6 +42,8 @@ public final class Comparison {
         this.writerFile = writerFile;
         this.effort = effort;
         findings = new Findings(direction);
+        misreadings = new Misreadings(direction);
+        values = new Values(misreadings, effort);
     }
 
     public static List<Incompatibility> of(
@@ -52,13 +56,18 @@ public final class Comparison {
     }
 
     private List<Incompatibility> run() {
+        if (!readerFile.getPackage().equals(writerFile.getPackage())) {
+            misreadings.otherPackage(readerFile, writerFile);
+        }
         declared(readerFile.getMessageTypes(), writerFile.getMessageTypes(), writerFile.getExtensions());
         while (!waiting.isEmpty() && findings.all().size() < FINDINGS_MAX) {
             Pair pair = waiting.remove();
             fields(pair.reader, pair.writer);
             oneofs(pair.reader, pair.writer);
         }
-        return findings.all().stream().limit(FINDINGS_MAX).toList();
+        return Stream.concat(findings.all().stream(), misreadings.all().stream())
+                .limit(FINDINGS_MAX)
+                .toList();
     }
 
     /**
@@ -121,6 +130,8 @@ public final class Comparison {
                 && !Fields.label(read).isEmpty()
                 && !Fields.label(written).isEmpty()) {
             findings.otherLabel(read, written);
+        } else {
+            values.compare(read, written);
         }
     }
 
@@ -147,7 +158,7 @@ public final class Comparison {
         return true;
     }
 
-    /** A schema may change its package, and so may the imports that share it. */
+    /** A change of the package is reported once, and not for each type in it. */
     private boolean isSameMessage(Descriptor read, Descriptor written) {
         return read.getFullName().equals(written.getFullName())
                 || (read.getFile().getPackage().equals(readerFile.getPackage())

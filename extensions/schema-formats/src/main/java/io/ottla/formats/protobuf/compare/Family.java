@@ -2,7 +2,7 @@ package io.ottla.formats.protobuf.compare;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 
-/** The types that can read each other's values. */
+/** The types that share an encoding. */
 enum Family {
     VARINT,
     ZIGZAG,

@@ -12,7 +12,7 @@ import io.ottla.schemas.format.Incompatibility;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Words the incompatibilities. The new schema is the reader or the writer, and each remedy is a change to it. */
+/** Words the failures. The new schema is the reader or the writer, and each remedy is a change to it. */
 final class Findings {
     private final List<Incompatibility> all = new ArrayList<>();
     private final boolean newReads;
@@ -108,7 +108,7 @@ final class Findings {
         }
     }
 
-    private static String typeOf(FieldDescriptor field) {
+    static String typeOf(FieldDescriptor field) {
         if (Maps.isMap(field)) {
             Descriptor entry = field.getMessageType();
             return "map<" + Names.ofType(entry.findFieldByNumber(Maps.KEY)) + ", "
