@@ -31,8 +31,8 @@ public interface ParsedSchema {
     }
 
     /**
-     * Returns what keeps this new schema from following {@code earlier}, which has the same format. A long list may be
-     * cut off.
+     * Returns what keeps this new schema from following {@code earlier}, which has the same format. Failures come before
+     * misreadings, and a long list may be cut off.
      *
      * @throws TooLargeException if {@code effort} runs out
      */
@@ -44,6 +44,11 @@ public interface ParsedSchema {
      * @param payload the bytes after the schema's id. Its position stays as it is
      */
     String toJson(ByteBuffer payload) throws UndecodableException;
+
+    /** Returns sentences on why {@link #toJson} may show another value than the writer's; empty if it cannot. */
+    default Optional<String> doubtAbout(ByteBuffer payload) {
+        return Optional.empty();
+    }
 
     /** Checks that the payload is exactly one valid value of this schema. Its position stays as it is. */
     void check(ByteBuffer payload) throws UndecodableException;

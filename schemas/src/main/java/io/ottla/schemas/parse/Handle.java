@@ -4,6 +4,7 @@ import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -62,13 +63,21 @@ final class Handle implements ParsedSchema {
 
     @Override
     public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction, Effort effort) {
-        return heap.inTurn(
-                this, schema -> heap.inTurn((Handle) earlier, other -> schema.compareWith(other, direction, effort)));
+        Handle theirs = (Handle) earlier;
+        if (bytes() + theirs.bytes() > heap.newBytesMax() + heap.storedBytesMax()) {
+            throw new TooLargeException("Two stored versions do not fit into the heap together. Raise OTTLA_HEAP.");
+        }
+        return heap.inTurn(this, schema -> heap.inTurn(theirs, other -> schema.compareWith(other, direction, effort)));
     }
 
     @Override
     public String toJson(ByteBuffer payload) throws UndecodableException {
         return heap.inTurn(this, schema -> schema.toJson(payload));
+    }
+
+    @Override
+    public Optional<String> doubtAbout(ByteBuffer payload) {
+        return heap.inTurn(this, schema -> schema.doubtAbout(payload));
     }
 
     @Override

@@ -28,6 +28,9 @@ public final class WordsFormat implements Format {
     /** Only a lenient parse accepts this field. */
     public static final String OUTDATED = "outdated";
 
+    /** A payload with this field is in doubt. */
+    public static final String DOUBTFUL = "doubtful";
+
     private final String type;
 
     public WordsFormat() {
@@ -106,6 +109,15 @@ public final class WordsFormat implements Format {
                 throw new UndecodableException("the field " + missing.get() + " is missing");
             }
             return CompactJson.of(Map.of("fields", written));
+        }
+
+        @Override
+        public Optional<String> doubtAbout(ByteBuffer payload) {
+            boolean isInDoubt = StandardCharsets.US_ASCII
+                    .decode(payload.duplicate())
+                    .toString()
+                    .contains(DOUBTFUL);
+            return isInDoubt ? Optional.of("It may be another.") : Optional.empty();
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.schema.RecordDecoder;
+import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
 import java.nio.ByteBuffer;
@@ -48,6 +49,14 @@ class DecodedMessagesTest {
                         + "'schema':{'subject':'orders-value','version':1,'id':65},"
                         + "'decoded':{'text':'{`fields`:[`id`]}'}}");
         assertThat(page("bytes=7", message(null, "\0\0\0\0Aid"))).contains("'decoded':{'text':'{`field','cut':true}");
+    }
+
+    @Test
+    void aDoubtStandsBesideTheJson() throws Refusal {
+        schemas.add("orders-value", 65, "id?");
+
+        assertThat(page(null, message(null, "\0\0\0\0A" + WordsFormat.DOUBTFUL)))
+                .contains("[`doubtful`]}','doubt':'It may be another.'}");
     }
 
     @Test

@@ -123,6 +123,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> doubtAbout(ByteBuffer payload) {
+        return Payloads.doubtAbout(file, layouts, payload);
+    }
+
+    @Override
     public void check(ByteBuffer payload) throws UndecodableException {
         Payloads.check(file, layouts, payload);
     }

@@ -62,6 +62,31 @@ class MapEntriesTest {
     }
 
     @Test
+    void aRecordThatFitsBothCountsIsInDoubtUntilTheMapsComeLast() throws Exception {
+        String messages = "message Deposit { int32 cents = 1; } message Withdrawal { int32 cents = 1; } ";
+        String map = "map<string, string> m = 1; ";
+        registry.register("syntax = 'proto3'; message A { " + map + messages + "}");
+
+        assertThat(registry.parsed(1).doubtAbout(hex("0400020807")))
+                .hasValue(
+                        "It is shown as A.Deposit, but may be A.Withdrawal, since serializers differ in how they count the messages that follow a map.");
+        assertThat(registry.parsed(1).doubtAbout(hex("0400040807"))).isEmpty();
+        assertThat(registry.parsed(1).doubtAbout(hex("00"))).isEmpty();
+
+        assertThat(registry.verdictOn("syntax = 'proto3'; message A { " + messages + map + "bool more = 2; }"))
+                .isEqualTo("id 2");
+        assertThat(registry.parsed(2).doubtAbout(hex("0400000807"))).isEmpty();
+        assertThat(registry.parsed(2).doubtAbout(hex("0400020807"))).isEmpty();
+    }
+
+    @Test
+    void aRecordThatFitsOneCountIsNotInDoubt() throws Exception {
+        registry.register(WITH_MAP + MESSAGES);
+
+        assertThat(registry.parsed(1).doubtAbout(hex("0400020807"))).isEmpty();
+    }
+
+    @Test
     void aRecordThatFitsNeitherCountIsRefused() throws Exception {
         registry.register(WITH_MAP + MESSAGES);
 

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /** Turns keys and values into JSON, for a limited time. Made for one step of one request. */
@@ -64,7 +64,7 @@ public final class RecordDecoder {
         Optional<Framed> framed = part.framed();
         try {
             return framed.isPresent()
-                    && decode(versionOf(part, framed.get()), framed.get(), json -> json.contains(text));
+                    && decode(versionOf(part, framed.get()), framed.get(), (json, schema) -> json.contains(text));
         } catch (UndecodableException undecodable) {
             return false;
         }
@@ -72,7 +72,7 @@ public final class RecordDecoder {
 
     /**
      * Adds {@code schema}, and {@code decoded} or else the reason as {@code undecoded}, to the description of a part.
-     * Adds nothing if the part names no schema.
+     * Adds nothing if the part names no schema. {@code decoded} has a {@code doubt} if it may be wrong.
      *
      * @param lengthMax the most characters of JSON to show
      */
@@ -84,7 +84,12 @@ public final class RecordDecoder {
         try {
             Version version = versionOf(part, framed.get());
             description.put("schema", SubjectPages.placeOf(version));
-            description.put("decoded", this.<JsonObject>decode(version, framed.get(), json -> cut(json, lengthMax)));
+            JsonObject decoded = decode(version, framed.get(), (json, schema) -> {
+                JsonObject shown = cut(json, lengthMax);
+                schema.doubtAbout(framed.get().payload()).ifPresent(doubt -> shown.put("doubt", doubt));
+                return shown;
+            });
+            description.put("decoded", decoded);
         } catch (UndecodableException undecodable) {
             description.put("undecoded", beginning(undecodable.getMessage(), REASON_LENGTH_MAX));
         }
@@ -131,13 +136,14 @@ public final class RecordDecoder {
     }
 
     /** @param use must not keep the JSON, which may be large */
-    private <T> T decode(Version version, Framed framed, Function<String, T> use) throws UndecodableException {
+    private <T> T decode(Version version, Framed framed, BiFunction<String, ParsedSchema, T> use)
+            throws UndecodableException {
         checkTime();
         sight.decoding().acquireUninterruptibly();
         long startMs = clockMs.getAsLong();
         try {
             ParsedSchema schema = sight.schemas().parser().parse(version, catalog);
-            return use.apply(schema.toJson(framed.payload()));
+            return use.apply(schema.toJson(framed.payload()), schema);
         } catch (InvalidSchemaException invalid) {
             throw new UndecodableException("the schema is invalid: " + invalid.getMessage());
         } finally {

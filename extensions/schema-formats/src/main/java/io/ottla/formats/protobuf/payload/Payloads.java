@@ -8,6 +8,7 @@ import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a key or value from its message indexes on. */
 public final class Payloads {
@@ -30,6 +31,28 @@ public final class Payloads {
         return JsonWriter.write(Decoded.of(checked.layout, checked.bytes), layouts);
     }
 
+    /** Names both messages if the record fits another one with each count. Nothing in it tells which one was written. */
+    public static Optional<String> doubtAbout(FileDescriptor file, Layouts layouts, ByteBuffer payload) {
+        try {
+            Descriptor shown = messageType(file, cursorOf(payload), Count.ALL_MESSAGES);
+            Descriptor other = messageType(file, cursorOf(payload), Count.WITHOUT_ENTRIES);
+            if (shown == other) {
+                return Optional.empty();
+            }
+            for (Count count : Count.values()) {
+                checkWith(count, file, layouts, payload);
+            }
+            return Optional.of("It is shown as " + shown.getFullName() + ", but may be " + other.getFullName()
+                    + ", since serializers differ in how they count the messages that follow a map.");
+        } catch (UndecodableException fitsAtMostOne) {
+            return Optional.empty();
+        }
+    }
+
+    private static Cursor cursorOf(ByteBuffer payload) {
+        return new Cursor(payload, payload.position(), payload.limit());
+    }
+
     private static Checked checkEither(FileDescriptor file, Layouts layouts, ByteBuffer payload)
             throws UndecodableException {
         try {
@@ -45,7 +68,7 @@ public final class Payloads {
 
     private static Checked checkWith(Count count, FileDescriptor file, Layouts layouts, ByteBuffer payload)
             throws UndecodableException {
-        Cursor in = new Cursor(payload, payload.position(), payload.limit());
+        Cursor in = cursorOf(payload);
         Checked checked = new Checked(layouts.of(messageType(file, in, count)), in.rest());
         Checker.ofRecord(in).check(checked.layout, 1);
         return checked;

@@ -1,5 +1,6 @@
 package io.ottla.tools.decode;
 
+import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Framed;
@@ -51,7 +52,7 @@ public final class JsonLines implements MessageFormatter {
         return settings;
     }
 
-    /** @param warned gets the reason for each key or value that stays bytes in spite of its schema or deserializer */
+    /** @param warned gets the reason for each key or value that is in doubt, or stays bytes in spite of its schema or deserializer */
     void use(RemoteSchemas found, Consumer<String> warned) {
         schemas = found;
         warnings = warned;
@@ -88,8 +89,7 @@ public final class JsonLines implements MessageFormatter {
                 line.add(failure == null ? fieldsOf(record, part, bytes) : textOrBase64(part.field, bytes));
             } catch (UndecodableException undecodable) {
                 line.add(base64(part.field, bytes));
-                warnings.accept("the " + part.field + " at offset " + record.offset() + " of " + record.topic() + "-"
-                        + record.partition() + " is not decoded: " + undecodable.getMessage());
+                warn(record, part, "is not decoded: " + undecodable.getMessage());
             } catch (RegistryException unusable) {
                 line.add(base64(part.field, bytes));
                 failure = unusable;
@@ -99,6 +99,11 @@ public final class JsonLines implements MessageFormatter {
         if (failure != null) {
             throw failure;
         }
+    }
+
+    private void warn(ConsumerRecord<byte[], byte[]> record, Part part, String problem) {
+        warnings.accept("the " + part.field + " at offset " + record.offset() + " of " + record.topic() + "-"
+                + record.partition() + " " + problem);
     }
 
     private String fieldsOf(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes)
@@ -116,8 +121,11 @@ public final class JsonLines implements MessageFormatter {
         if (framed.isEmpty()) {
             return textOrBase64(part.field, bytes);
         }
-        String json = schemas.find(framed.get().pointer(), SubjectName.ofTopic(record.topic(), part == Part.KEY))
-                .toJson(framed.get().payload());
+        ParsedSchema schema =
+                schemas.find(framed.get().pointer(), SubjectName.ofTopic(record.topic(), part == Part.KEY));
+        String json = schema.toJson(framed.get().payload());
+        schema.doubtAbout(framed.get().payload())
+                .ifPresent(doubt -> warn(record, part, "may be decoded wrongly. " + doubt));
         String name = switch (framed.get().pointer()) {
             case Framed.Id id -> field(part.field + "SchemaId", id.id());
             case Framed.Guid guid -> field(part.field + "SchemaGuid", guid.guid());

@@ -99,6 +99,16 @@ class JsonLinesTest {
     }
 
     @Test
+    void aValueInDoubtIsDecodedWithAWarning() {
+        registry.answer(ID_7, 200, "{'schema':'id?'}");
+
+        assertThat(line(record(null, "\0\0\0\0\7" + WordsFormat.DOUBTFUL))).contains("'value':{'fields':['doubtful']}");
+        line(record(null, "\0\0\0\0\7id"));
+        assertThat(warnings)
+                .containsExactly("the value at offset 5 of orders-2 may be decoded wrongly. It may be another.");
+    }
+
+    @Test
     void aMissingSchemaIsAskedForAgainLater() {
         line(record(null, "\0\0\0\0\7id"));
         registry.answer(ID_7, 200, "{'schema':'id'}");
