@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +134,12 @@ class FencingTest extends OnBothTargets {
                     () -> "the transaction to be aborted",
                     () -> describe(admin, topic).state() == TransactionState.COMPLETE_ABORT);
 
-            assertThatThrownBy(producer::commitTransaction).isInstanceOf(InvalidTxnStateException.class);
+            // Releases after Kafka 4.4 fence the producer too (KAFKA-20785).
+            assertThatThrownBy(producer::commitTransaction)
+                    .isInstanceOf(
+                            target.kind() == TargetKind.OTTLA
+                                    ? ProducerFencedException.class
+                                    : InvalidTxnStateException.class);
         }
     }
 

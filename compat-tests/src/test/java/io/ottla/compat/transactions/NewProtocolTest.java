@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.transactions.RawTransactions.Identity;
 import io.ottla.testkit.Await;
 import java.io.IOException;
@@ -60,7 +61,9 @@ class NewProtocolTest extends OnBothTargets {
 
         awaitCommitted("first");
         assertThat(raw.ended(END, first, true)).isEqualTo(Errors.PRODUCER_FENCED);
-        assertThat(raw.ended(END, second, true)).isEqualTo(Errors.INVALID_TXN_STATE);
+        // Releases after Kafka 4.4 fence the producer too (KAFKA-20785).
+        assertThat(raw.ended(END, second, true))
+                .isEqualTo(target.kind() == TargetKind.OTTLA ? Errors.PRODUCER_FENCED : Errors.INVALID_TXN_STATE);
         assertThat(third.epoch()).isEqualTo(second.epoch() + 1);
     }
 

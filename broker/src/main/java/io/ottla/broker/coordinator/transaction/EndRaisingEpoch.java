@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  *   epoch        previous  current      previous  current
  *   ONGOING      fenced    raised       fenced    raised
  *   EMPTY        fenced    raised       fenced    invalid
- *   COMPLETE_    same      raised       invalid   invalid
+ *   COMPLETE_    same      raised       fenced    invalid
  *     ABORT
  *   COMPLETE_    invalid   raised       same      invalid
  *     COMMIT
@@ -28,6 +28,9 @@ import java.util.OptionalLong;
  *
  * <p>An abort raises the epoch even without a transaction. Records that the client sent before may arrive later. They
  * are then refused, since they have the old epoch.
+ *
+ * <p>A commit that finds an abort in its place has come after the transaction's timeout, or after another producer.
+ * Applications recover from being fenced, but not from an invalid state (KAFKA-20785).
  */
 final class EndRaisingEpoch {
     private static final short LAST_EPOCH_OF_PRODUCERS = Short.MAX_VALUE - 1;
@@ -55,8 +58,8 @@ final class EndRaisingEpoch {
         }
         boolean repeats = repeatsOnOldId || transaction.producerEpoch() == producer.producerEpoch() + 1;
         return switch (transaction.state()) {
-            case COMPLETE_COMMIT -> repeats ? repeated(request.commit(), transaction) : fenced();
-            case COMPLETE_ABORT -> repeats ? repeated(!request.commit(), transaction) : fenced();
+            case COMPLETE_COMMIT -> repeats ? afterCommit(request, transaction) : fenced();
+            case COMPLETE_ABORT -> repeats && !request.commit() ? repeated(transaction) : fenced();
             case EMPTY, ONGOING -> fenced();
             case PREPARE_COMMIT, PREPARE_ABORT, DEAD, PREPARE_EPOCH_FENCE ->
                 throw new IllegalStateException("EndTxn found an unexpected state: " + transaction);
@@ -88,11 +91,13 @@ final class EndRaisingEpoch {
                 prepared, new Outcome.Reply<>(new TransactionAnswer.Ended(prepared.afterCompletion())), nowMs);
     }
 
-    private static CoordinatorDecision<TransactionEvent, TransactionAnswer> repeated(
-            boolean sameOutcome, Transaction transaction) {
-        return sameOutcome
-                ? CoordinatorDecision.reply(new TransactionAnswer.Ended(transaction.producer()))
-                : CoordinatorDecision.reject(ErrorCode.INVALID_TXN_STATE);
+    private static CoordinatorDecision<TransactionEvent, TransactionAnswer> afterCommit(
+            EndTransaction request, Transaction transaction) {
+        return request.commit() ? repeated(transaction) : CoordinatorDecision.reject(ErrorCode.INVALID_TXN_STATE);
+    }
+
+    private static CoordinatorDecision<TransactionEvent, TransactionAnswer> repeated(Transaction transaction) {
+        return CoordinatorDecision.reply(new TransactionAnswer.Ended(transaction.producer()));
     }
 
     private static CoordinatorDecision<TransactionEvent, TransactionAnswer> fenced() {

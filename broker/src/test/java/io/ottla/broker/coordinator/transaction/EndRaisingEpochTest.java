@@ -57,7 +57,8 @@ class EndRaisingEpochTest {
         assertThat(run.end(producer, commit, NEW)).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         run.writeAllMarkers();
         assertThat(run.end(producer, commit, NEW)).isEqualTo(ended(4_000, 1));
-        assertThat(run.end(producer, !commit, NEW)).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(run.end(producer, !commit, NEW))
+                .isEqualTo(commit ? ErrorCode.INVALID_TXN_STATE : ErrorCode.PRODUCER_FENCED);
     }
 
     @Test

@@ -44,12 +44,12 @@ class OverdueTest {
     }
 
     @Test
-    void aCommitAfterTheTimeoutIsRefused() {
+    void aCommitAfterTheTimeoutIsFenced() {
         CoordinatorRun run = new CoordinatorRun(2);
         ProducerIdAndEpoch producer = run.ongoing(NEW);
         run.advance(TIMEOUT_MS + CHECK_INTERVAL_MS);
         run.writeAllMarkers();
-        assertThat(run.end(producer, true, NEW)).isEqualTo(ErrorCode.INVALID_TXN_STATE);
+        assertThat(run.end(producer, true, NEW)).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
@@ -142,6 +142,7 @@ class OverdueTest {
         run.writeAllMarkers();
         assertThat(run.state()).isEqualTo(TransactionState.COMPLETE_ABORT);
         assertThat(run.transaction().producer()).isEqualTo(new ProducerIdAndEpoch(5_000, (short) 0));
+        assertThat(run.end(last, true, NEW)).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
