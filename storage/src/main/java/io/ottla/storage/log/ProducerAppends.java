@@ -20,6 +20,9 @@ final class ProducerAppends {
     /** A marker has only a few bytes, so a larger control batch is damaged. */
     private static final int MARKER_BYTES_MAX = 64 * 1024;
 
+    /** The records of most batches are stamped within this time. An error of that size is harmless to an expiry. */
+    private static final long USUAL_SPAN_MS = 1_000;
+
     private ProducerAppends() {}
 
     /**
@@ -41,13 +44,19 @@ final class ProducerAppends {
 
     /**
      * True if a header tells of a new producer, epoch, sequence or transaction. One flipped bit in it could fence a
-     * producer, or begin a transaction that nobody ends. A header that the table expects confirms itself, if its number
-     * of records confirms its last sequence.
+     * producer, let it expire, or begin a transaction that nobody ends. A header that the table expects confirms itself,
+     * if its number of records confirms its last sequence, and its first timestamp its largest.
      */
     static boolean isNews(RecordBatch header, ProducerStateTable producers) {
         return header.producerId() != RecordBatch.NO_PRODUCER_ID
                 && (header.recordCount() != header.lastOffsetDelta() + 1
+                        || !hasUsualSpan(header)
                         || !producers.expects(records(header, header.baseOffset())));
+    }
+
+    private static boolean hasUsualSpan(RecordBatch header) {
+        long spanMs = header.maxTimestamp() - header.baseTimestamp();
+        return -USUAL_SPAN_MS <= spanMs && spanMs <= USUAL_SPAN_MS;
     }
 
     /** The data of a marker; empty for control batches that do not end a transaction. */

@@ -19,6 +19,7 @@ class DamagedProducerHeaderTest {
     private static final long PRODUCER = 7;
     private static final int TRANSACTIONAL_BIT = 8 * 22 + 4;
     private static final int LAST_OFFSET_DELTA_BIT = 8 * 26;
+    private static final int MAX_TIMESTAMP_BIT = 8 * 35;
     private static final int PRODUCER_ID_BIT = 8 * 43;
     private static final int EPOCH_BIT = 8 * 52;
     private static final int RECORD_COUNT_BIT = 8 * 57;
@@ -42,6 +43,40 @@ class DamagedProducerHeaderTest {
 
         assertThat(bed.log.logEndOffset()).isEqualTo(4);
         assertKnowsOnlyTheFirstBatch();
+    }
+
+    static IntStream bitsOfTheMaxTimestamp() {
+        return IntStream.range(MAX_TIMESTAMP_BIT, PRODUCER_ID_BIT);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bitsOfTheMaxTimestamp")
+    void aFlippedTimestampLetsTheProducerExpireNeitherEarlyNorLate(int bit) throws IOException {
+        long position = appendTwoOfTheProducer();
+        long writtenMs = bed.log.producers().producer(PRODUCER).orElseThrow().lastTimestampMs();
+        long expiryMs = writtenMs + ProducerSettings.DEFAULTS.producerIdExpirationMs();
+        bed.log.flush();
+        flip(position, bit);
+
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.open(0, 4, false);
+
+        bed.log.producers().removeExpired(expiryMs - 2_000);
+        assertThat(bed.log.producers().producer(PRODUCER)).isPresent();
+        bed.log.producers().removeExpired(expiryMs + 2_000);
+        assertThat(bed.log.producers().producer(PRODUCER)).isEmpty();
+    }
+
+    @Test
+    void aTruncationNotesAFlippedTimestampAsDamage() throws IOException {
+        long position = appendTwoOfTheProducer();
+        bed.restart();
+        flip(position, MAX_TIMESTAMP_BIT + 8 * 3);
+
+        bed.log.truncateTo(3, bed.nowMs);
+
+        assertKnowsOnlyTheFirstBatch();
+        assertThat(bed.log.health().damage()).containsExactly(new OffsetRange(1, 2));
     }
 
     @Test
