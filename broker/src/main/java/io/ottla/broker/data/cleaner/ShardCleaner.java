@@ -13,6 +13,7 @@ import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.log.CompactionTask;
 import io.ottla.storage.segment.CorruptLogException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -30,6 +31,14 @@ import java.util.function.Predicate;
  * </pre>
  */
 final class ShardCleaner {
+    /**
+     * The shard itself swaps the segments, and so waits for a very slow disk. Such a disk gets this long to recover or to
+     * lose its replicas, before each compaction.
+     */
+    private static final long SLOW_DISK_PAUSE_MS = 300_000;
+
+    private static final long NO_SLOW_DISK = Long.MAX_VALUE;
+
     private final PartitionTable table;
     private final Predicate<Partition> paused;
     private final BiConsumer<Partition, Runnable> storing;
@@ -41,6 +50,9 @@ final class ShardCleaner {
     private State state = State.IDLE;
     private boolean stopped;
     private Partition compacting;
+
+    /** The start of the present pause for very slow disks, by the steady clock. */
+    private long slowSinceMs = NO_SLOW_DISK;
 
     private enum State {
         IDLE,
@@ -122,7 +134,11 @@ final class ShardCleaner {
     private Optional<Choice> choose(ShardTurn turn) {
         Choice best = null;
         CleanerFigures.Search search = new CleanerFigures.Search();
-        for (Partition partition : table.compacted()) {
+        List<Partition> compacted = table.compacted();
+        slowSinceMs = compacted.stream().anyMatch(table.writes()::isVerySlow)
+                ? Math.min(slowSinceMs, turn.steadyMs())
+                : NO_SLOW_DISK;
+        for (Partition partition : compacted) {
             search.add(partition);
             Optional<DirtyRange> dirty = dirtyRange(partition, turn);
             dirty.ifPresent(search::add);
@@ -136,9 +152,10 @@ final class ShardCleaner {
         return Optional.ofNullable(best);
     }
 
-    /** The shard itself swaps the segments, and so would wait for a very slow disk. */
     private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
-        return paused.test(partition) || table.writes().isVerySlow(partition)
+        boolean waitsForDisk =
+                table.writes().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
+        return paused.test(partition) || waitsForDisk
                 ? Optional.empty()
                 : table.failures()
                         .guarded(
@@ -225,6 +242,9 @@ final class ShardCleaner {
         if (more && !stopped) {
             submit(task);
             return;
+        }
+        if (table.writes().isVerySlow(partition)) {
+            slowSinceMs = turn.steadyMs();
         }
         end();
         search(turn);

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.LogCompactor;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.BufferRecords;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests the compaction of logs on a {@link SimulatedBroker}. */
@@ -43,6 +47,31 @@ class CleaningTest {
             List<String> left = readAll(requests, "topic", partition);
             assertThat(left).hasSizeLessThan(25).contains("57:57", "58:58", "59:59");
             assertThat(left).doesNotContain("0:0", "20:20");
+        }
+    }
+
+    @Test
+    void aFolderWhoseWritesTakeASecondGetsACompactionEveryFiveMinutes() {
+        AtomicLong clockMs = new AtomicLong();
+        new SlowDisks(broker.shards, () -> clockMs.addAndGet(1_000), dir -> DiskWork::run)
+                .watch(broker.service.partitions());
+        create("topic", 1);
+        LogCompactor compactor = broker.partition("topic", 0).log().compactor();
+
+        fillEachMinute(4);
+        assertThat(compactor.cleanedOffset()).isEmpty();
+        fillEachMinute(2);
+        long cleanedOffset = compactor.cleanedOffset().orElseThrow();
+        fillEachMinute(3);
+        assertThat(compactor.cleanedOffset()).hasValue(cleanedOffset);
+        fillEachMinute(3);
+        assertThat(compactor.cleanedOffset().orElseThrow()).isGreaterThan(cleanedOffset);
+    }
+
+    private void fillEachMinute(int minutes) {
+        for (int minute = 0; minute < minutes; minute++) {
+            fill("topic", 0);
+            broker.advance(60_000);
         }
     }
 
