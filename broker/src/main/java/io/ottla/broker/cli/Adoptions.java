@@ -40,8 +40,11 @@ final class Adoptions {
     private final Map<Path, Optional<ClusterImage>> images = new HashMap<>();
     private final Set<Place> planned = new HashSet<>();
 
-    /** @param holders the data folders with a log that the stray one replaces */
-    record Plan(List<Path> holders, int leaderEpochMax) {}
+    /**
+     * @param holders the data folders with a log that the stray one replaces
+     * @param keepsTopicId true for a log of the present topic. After a kill, only its id shows that it may be put back
+     */
+    record Plan(List<Path> holders, int leaderEpochMax, boolean keepsTopicId) {}
 
     private record Place(int nodeId, TopicPartition partition) {}
 
@@ -71,12 +74,14 @@ final class Adoptions {
             if (!holders.isEmpty()) {
                 throw new IOException("the node has another metadata log, in " + holders.getFirst());
             }
-            return new Plan(holders, Integer.MAX_VALUE);
+            return new Plan(holders, Integer.MAX_VALUE, false);
         }
         ClusterImage image = metadataIn(folders, owner);
-        Optional<Uuid> putBack = holders.isEmpty() ? stray.topicId() : Optional.empty();
-        return new Plan(
-                holders, check(image, owner.nodeId(), partition, putBack).leaderEpoch());
+        Optional<Uuid> formerId = stray.topicId();
+        Optional<Uuid> putBack = holders.isEmpty() ? formerId : Optional.empty();
+        int leaderEpoch = check(image, owner.nodeId(), partition, putBack).leaderEpoch();
+        Uuid presentId = image.topics().topic(partition.topic()).id();
+        return new Plan(holders, leaderEpoch, formerId.equals(Optional.of(presentId)));
     }
 
     private Set<Path> foldersOf(MetaProperties owner, Path ofStray) throws IOException {

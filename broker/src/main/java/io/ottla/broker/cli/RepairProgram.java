@@ -36,7 +36,7 @@ final class RepairProgram extends Command {
 
     private static final String ALL_NODES = "--all-nodes";
 
-    private final Disk disk = new FileDisk();
+    private final Disk disk;
     private final List<String> changes = new ArrayList<>();
 
     /** The kinds of folders that a step works on. */
@@ -84,7 +84,12 @@ final class RepairProgram extends Command {
     }
 
     RepairProgram(PrintStream out, PrintStream err) {
+        this(out, err, new FileDisk());
+    }
+
+    RepairProgram(PrintStream out, PrintStream err, Disk disk) {
         super(out, err);
+        this.disk = disk;
     }
 
     @Override
@@ -282,6 +287,9 @@ final class RepairProgram extends Command {
         Adoptions.Plan plan = adoptions.plan(stray, partition);
         Task adoption = whileStopped(stray.folder().getParent(), stopped -> {
             stray.limitEpochs(plan.leaderEpochMax());
+            if (!plan.keepsTopicId()) {
+                stray.forgetTopic();
+            }
             stopped.adopt(stray.folder(), partition);
             return "Renamed " + stray.folder() + " to " + stopped.folderOf(partition);
         });

@@ -6,15 +6,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Settings;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -38,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AdoptedLogTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final List<String> CHANGES = List.of("rename", "delete", "forceDirectory");
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -188,6 +197,75 @@ class AdoptedLogTest {
         assertThat(data.resolve("orders-0/00000000000000000000.log")).isNotEmptyFile();
     }
 
+    /** Runs an adoption that ends before its change number {@code step} of the disk. False if it has fewer changes. */
+    private boolean isAdoptionKilledAt(int step, Path stray) {
+        Disk files = new FileDisk();
+        AtomicInteger changes = new AtomicInteger();
+        InvocationHandler killer = (proxy, method, arguments) -> {
+            if (CHANGES.contains(method.getName()) && changes.getAndIncrement() == step) {
+                throw new CancellationException();
+            }
+            try {
+                return method.invoke(files, arguments);
+            } catch (InvocationTargetException refused) {
+                throw refused.getCause();
+            }
+        };
+        Disk disk = (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, killer);
+        PrintStream lines = new PrintStream(output, true, UTF_8);
+        try {
+            assertThat(new RepairProgram(lines, lines, disk).run("repair", "adopt", stray.toString()))
+                    .isZero();
+            return false;
+        } catch (CancellationException killed) {
+            return true;
+        }
+    }
+
+    /** Kills an adoption at each of its steps, and repeats the command unless the log is in place. */
+    private void assertAdoptionSurvivesKills(Path folder, Callable<Path> nextStray) throws Exception {
+        boolean isKilled = true;
+        for (int step = 0; isKilled; step++) {
+            Path stray = nextStray.call();
+            isKilled = isAdoptionKilledAt(step, stray);
+            if (Files.exists(stray)) {
+                assertThat(repair("adopt", stray))
+                        .as("after step %d: %s", step, output)
+                        .isZero();
+            }
+            assertThat(folder.resolve("orders-0/00000000000000000000.log")).isNotEmptyFile();
+        }
+    }
+
+    @Test
+    void aKilledAdoptionInThePlaceOfAnotherLogCanBeRepeated() throws Exception {
+        try (Ottla node = start()) {
+            write(node.bootstrapServers(), "old");
+        }
+        Path log = data.resolve(ORDERS.toString());
+        Path stray = setAside(data);
+        String formerTopic = Files.readString(stray.resolve("partition.metadata"));
+        try (Ottla node = start()) {
+            delete(node.bootstrapServers());
+            create(node.bootstrapServers(), 1);
+        }
+        assertThat(repair("adopt", stray)).isZero();
+
+        assertAdoptionSurvivesKills(data, () -> {
+            assertThat(log.resolve("partition.metadata")).doesNotExist();
+            Files.writeString(log.resolve("partition.metadata"), formerTopic);
+            Files.move(log, stray);
+            Files.createDirectory(log);
+            return stray;
+        });
+
+        try (Ottla node = start()) {
+            assertThat(writeAndRead(node.bootstrapServers()))
+                    .map(ConsumerRecord::value)
+                    .containsExactly("old", "new");
+        }
+    }
+
     @Test
     void aNodeOfAClusterAdoptsOnlyForItsSoleReplica() throws Exception {
         try (OttlaCluster cluster = OttlaCluster.start(3);
@@ -197,7 +275,8 @@ class AdoptedLogTest {
             var folders = admin.describeLogDirs(List.of(3)).allDescriptions().get();
             Path folder = Path.of(folders.get(3).keySet().iterator().next());
             cluster.stop(3);
-            assertThat(repair("adopt", setAside(folder))).as("an undo").isZero();
+            // An undo is allowed.
+            assertAdoptionSurvivesKills(folder, () -> setAside(folder));
             Path stray = setAside(folder);
             cluster.restart(3);
             cluster.stop(3);

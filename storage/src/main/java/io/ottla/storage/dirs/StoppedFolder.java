@@ -110,13 +110,11 @@ public final class StoppedFolder implements AutoCloseable {
         return stray;
     }
 
-    /** Makes a stray log that of a partition without one. The next start gives it the present id of the topic. */
+    /** Makes a stray log that of a partition without one. A log of another topic must {@linkplain StrayLog#forgetTopic forget that} first. */
     public void adopt(Path stray, TopicPartition partition) throws IOException {
         for (OffsetCheckpoint checkpoint : OFFSETS_OF_ONE_LOG) {
             forget(checkpoint, partition);
         }
-        disk.delete(stray.resolve(PartitionMetadata.FILE_NAME));
-        disk.forceDirectory(stray);
         disk.rename(stray, folderOf(partition));
         disk.forceDirectory(path);
     }

@@ -18,6 +18,12 @@ public record StrayLog(Disk disk, Path folder) {
         return PartitionMetadata.read(disk, folder);
     }
 
+    /** Deletes the topic's id. After an adoption, the next start gives the log that of its new topic. */
+    public void forgetTopic() throws IOException {
+        disk.delete(folder.resolve(PartitionMetadata.FILE_NAME));
+        disk.forceDirectory(folder);
+    }
+
     /** True if the log is as new: it has no records, and begins at offset 0. */
     public boolean isBlank() throws IOException {
         for (SegmentFileName segment : segments()) {
