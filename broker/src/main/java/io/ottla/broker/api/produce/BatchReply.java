@@ -10,6 +10,8 @@ import io.ottla.wire.api.ErrorCode;
 final class BatchReply implements AppendReply.Receiver {
     private final Gather.Part<AppendReply> part;
     private final int item;
+    private final IncomingBatch batch;
+    private final RetryOrder order;
     private final ShardTurn turn;
     /** Null if the request never waits for followers: without acks=all, or in a cluster of one broker. */
     private final FollowersWait wait;
@@ -20,7 +22,15 @@ final class BatchReply implements AppendReply.Receiver {
     private Timers.Timer deadline;
 
     /** @param item the batch's place in the request, from {@link Gather.Part#place} */
-    BatchReply(Gather.Part<AppendReply> part, int item, ShardTurn turn, FollowersWait wait) {
+    BatchReply(
+            Gather.Part<AppendReply> part,
+            int item,
+            IncomingBatch batch,
+            RetryOrder order,
+            ShardTurn turn,
+            FollowersWait wait) {
+        this.batch = batch;
+        this.order = order;
         this.part = part;
         this.item = item;
         this.turn = turn;
@@ -35,7 +45,17 @@ final class BatchReply implements AppendReply.Receiver {
                 deadline.cancel();
             }
         }
+        if (batch.sequence() != null && isSentAgain(reply) && !isAnswered()) {
+            order.refused(batch, turn);
+        }
         part.answer(item, reply);
+    }
+
+    /** The header of a corrupt batch does not tell which one will come. */
+    private static boolean isSentAgain(AppendReply reply) {
+        return reply instanceof AppendReply.Refused refused
+                && refused.error().isRetriable()
+                && refused.error() != ErrorCode.CORRUPT_MESSAGE;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ottla.wire.io.Uuid;
  * @param topicId the topic's id when the request came. The append is refused if a new topic has taken the name since
  * @param sentBytes the size of the batch in the request
  * @param admission the result of the checks
+ * @param sequence null unless the producer is idempotent
  * @param transaction the transaction that the batch belongs to; null when there is none
  */
 record IncomingBatch(
@@ -20,4 +21,5 @@ record IncomingBatch(
         Uuid topicId,
         int sentBytes,
         Admission admission,
+        BatchSequence sequence,
         TransactionalBatch transaction) {}

@@ -1,12 +1,10 @@
 package io.ottla.broker.api.produce;
 
 import io.ottla.broker.coordinator.guard.TransactionGuards;
-import io.ottla.broker.coordinator.guard.TransactionalBatch;
 import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
-import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
@@ -18,7 +16,6 @@ import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Lazy;
-import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
@@ -26,7 +23,6 @@ import io.ottla.wire.batch.BatchRules.Unpack;
 import io.ottla.wire.batch.BatchRules.Unpacking;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -64,7 +60,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     private final Partitions partitions;
     private final ClusterViews views;
-    private final TransactionGuards guards;
+    private final List<ShardAppends> shards;
     private final ClientQuotas quotas;
     private final CompressionCheck check;
     private final Lazy<SchemaAppends> schemaAppends;
@@ -80,7 +76,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             SchemaSource schemas) {
         this.partitions = partitions;
         this.views = views;
-        this.guards = guards;
+        this.shards = partitions.shards().stream()
+                .map(partitions::tableOf)
+                .map(table -> new ShardAppends(table, guards, new RetryOrder(table, views)))
+                .toList();
         this.quotas = quotas;
         this.check = check;
         this.schemaAppends = new Lazy<>(() -> new SchemaAppends(partitions, views));
@@ -155,13 +154,17 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             ProduceRequest request,
             ProduceRequestSorter.Sorted sorted,
             Responder<ProduceResponse> responder) {
+        if (!sorted.early().isEmpty()) {
+            noteEverywhere(sorted.early());
+        }
         if (sorted.toAppend().isEmpty()) {
             finish(context, request, sorted.replies(), responder);
             return;
         }
-        List<IncomingBatch> batches = sorted.validation() == null
-                ? sorted.toAppend()
-                : sorted.validation().conclude(sorted.toAppend(), context.connection());
+        List<IncomingBatch> batches = sorted.toAppend();
+        if (sorted.validation() != null) {
+            sorted.validation().conclude();
+        }
         BatchSample.of(context.connection()).count(batches, context.connection());
         FollowersWait wait = mayWait(request)
                 ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)
@@ -172,12 +175,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 batches,
                 batch -> partitions.ownerOf(batch.partition()),
                 (turn, part) -> {
-                    PartitionTable table = partitions.tableOf(part.shard());
+                    ShardAppends shard = shards.get(part.shard().index());
                     for (int i = 0; i < part.size(); i++) {
                         int item = part.place(i);
-                        BatchReply reply = new BatchReply(part, item, turn, wait);
-                        countClient(table, batches.get(item), context);
-                        append(table, batches.get(item), request.acks(), turn, reply);
+                        IncomingBatch batch = batches.get(item);
+                        countClient(shard.table(), batch, context);
+                        shard.append(
+                                batch,
+                                request.acks(),
+                                turn,
+                                new BatchReply(part, item, batch, shard.order(), turn, wait));
                     }
                 },
                 new Gather.Ending<>(
@@ -194,6 +201,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                         responder::fail));
     }
 
+    /** A topic's id does not tell its shard. The note arrives there before the connection's next batch. */
+    private void noteEverywhere(List<RetryOrder.Early> refused) {
+        for (ShardAppends shard : shards) {
+            shard.table()
+                    .shard()
+                    .send(turn -> refused.forEach(one -> shard.order().refused(one.writer(), one.sequence(), turn)));
+        }
+    }
+
     private static void countClient(PartitionTable table, IncomingBatch batch, RequestContext context) {
         if (table.countsClientsOf(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
             table.clients().count(batch.partition(), context, admitted.batch());
@@ -204,42 +220,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private boolean mayWait(ProduceRequest request) {
         return request.acks() == ACKS_ALL
                 && views.current().image().nodes().brokers().size() > 1;
-    }
-
-    /**
-     * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
-     * short time.
-     */
-    private void append(
-            PartitionTable table, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
-        Partition partition = table.online(batch.partition());
-        if (partition == null || !partition.mayLeadSoon(turn.steadyMs())) {
-            appendNow(table, batch, acks, turn, to);
-            return;
-        }
-        Runnable append = () -> {
-            if (!to.isAnswered()) {
-                appendNow(table, batch, acks, turn, to);
-            }
-        };
-        table.early().park(batch.partition(), partition.leadership().epoch(), append, turn);
-    }
-
-    private void appendNow(
-            PartitionTable table, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
-        if (batch.admission() instanceof Admission.Refused refused) {
-            table.refuse(batch.partition(), refused, batch.sentBytes(), to);
-            return;
-        }
-        ByteBuffer bytes = ((Admission.Admitted) batch.admission()).batch().bytes();
-        TransactionalBatch transaction = batch.transaction();
-        if (transaction == null) {
-            table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
-        } else {
-            TransactionalAppend append =
-                    new TransactionalAppend(table, batch.topicId(), bytes, acks, transaction.protocol(), to);
-            guards.admit(table, batch.partition(), transaction, turn, append);
-        }
     }
 
     private void finish(

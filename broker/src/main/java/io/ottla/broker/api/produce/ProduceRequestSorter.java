@@ -11,6 +11,7 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
@@ -48,9 +49,14 @@ final class ProduceRequestSorter {
      * The replies to batches that were refused at once, and the other batches.
      *
      * @param replies one for each partition of the request, in order; null for those in {@code toAppend}
+     * @param early the idempotent batches that were refused since their partitions are unknown
      * @param validation null unless a topic of the request validates its records
      */
-    record Sorted(List<AppendReply> replies, List<IncomingBatch> toAppend, SchemaValidation validation) {}
+    record Sorted(
+            List<AppendReply> replies,
+            List<IncomingBatch> toAppend,
+            List<RetryOrder.Early> early,
+            SchemaValidation validation) {}
 
     /**
      * @param unpack says if the request's compressed batches are unpacked
@@ -112,6 +118,7 @@ final class ProduceRequestSorter {
         int partitions = partitions(request);
         List<AppendReply> replies = new ArrayList<>(partitions);
         List<IncomingBatch> toAppend = new ArrayList<>(partitions);
+        List<RetryOrder.Early> early = new ArrayList<>(0);
         TopicsImage topics = view.image().topics();
         boolean byId = context.apiVersion() >= FIRST_VERSION_BY_TOPIC_ID;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
@@ -127,6 +134,9 @@ final class ProduceRequestSorter {
                 }
                 if (error != ErrorCode.NONE) {
                     replies.add(AppendReply.refused(error));
+                    if (error.isRetriable()) {
+                        early(topic, partition, byId).ifPresent(early::add);
+                    }
                     continue;
                 }
                 TopicPartition target = new TopicPartition(known.name(), partition.index());
@@ -143,17 +153,35 @@ final class ProduceRequestSorter {
                 if (admission.isEmpty()) {
                     return Optional.empty();
                 }
-                toAppend.add(new IncomingBatch(
-                        replies.size(),
-                        target,
-                        known.id(),
-                        bytes(partition).remaining(),
-                        admission.get(),
-                        transaction(incoming)));
+                toAppend.add(batchOf(incoming, replies.size(), known, admission.get()));
                 replies.add(null);
             }
         }
-        return Optional.of(new Sorted(replies, toAppend, validation));
+        return Optional.of(new Sorted(replies, toAppend, early, validation));
+    }
+
+    private static IncomingBatch batchOf(Incoming incoming, int place, TopicImage topic, Admission admission) {
+        ByteBuffer bytes = bytes(incoming.partition());
+        return new IncomingBatch(
+                place,
+                incoming.target(),
+                topic.id(),
+                bytes.remaining(),
+                admission,
+                BatchSequence.of(bytes),
+                transaction(incoming));
+    }
+
+    private static Optional<RetryOrder.Early> early(
+            ProduceRequest.TopicProduceData topic, ProduceRequest.PartitionProduceData partition, boolean byId) {
+        BatchSequence sequence = BatchSequence.of(bytes(partition));
+        if (sequence == null || (!byId && topic.name().length() > TopicNames.LENGTH_MAX)) {
+            return Optional.empty();
+        }
+        RetryOrder.Writer writer = byId
+                ? RetryOrder.Writer.byId(topic.topicId(), partition.index(), sequence.producerId())
+                : RetryOrder.Writer.byName(topic.name(), partition.index(), sequence.producerId());
+        return Optional.of(new RetryOrder.Early(writer, sequence));
     }
 
     private static String nameOf(TopicImage topic) {
@@ -194,7 +222,6 @@ final class ProduceRequestSorter {
                 : validation.decide(
                         incoming.target(),
                         topic,
-                        bytes,
                         content -> BatchAdmission.decide(bytes, version, allowed, nowMs, content));
         boolean cutShort = limited
                 && admission instanceof Admission.Refused refused

@@ -1,79 +1,144 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.batch.Admission;
-import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.batch.Sequence;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.ottla.wire.io.Uuid;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Keeps the batches of an idempotent producer from overtaking an {@linkplain SchemaValidation undecided} one, which it
- * will send again. A partition accepts any sequence from a producer that it does not know, so it cannot do this itself.
- * An attachment of a connection.
+ * Keeps the batches of an idempotent producer from overtaking one that this broker has refused with a retriable error. A
+ * partition accepts any sequence from a producer that it does not know, and would then refuse the retry for good
+ * (KAFKA-15591). Owned by a shard.
+ *
+ * <p>Only a refusal counts as evidence. A demand for sequence 0 would be fatal for the producers of librdkafka, which go
+ * on with their sequence in a topic that was created anew.
  */
 final class RetryOrder {
+    /** The default of {@code delivery.timeout.ms}. By then, the producer has given the batch up. */
+    private static final long MEMORY_MS = 120_000;
+
+    private static final int REFUSALS_MAX = 10_000;
+    private static final long REVIEW_EVERY_MS = 1_000;
+
+    private final PartitionTable table;
+    private final ClusterViews views;
+
+    /** The earliest refused batch of each writer, the oldest refusal first. */
+    private final LinkedHashMap<Writer, Refusal> refusals = new LinkedHashMap<>();
+
+    private boolean isReviewDue;
+
     /**
-     * A producer has at most five batches of a partition in flight. The limit ends the wait for a batch that has gone to
-     * another leader.
+     * A producer on a partition.
+     *
+     * @param unknownTopic the topic's name while the broker does not know its id; otherwise null
      */
-    static final int FOLLOWERS_MAX = 4;
+    record Writer(Uuid topicId, String unknownTopic, int partition, long producerId) {
+        static Writer byId(Uuid topicId, int partition, long producerId) {
+            return new Writer(topicId, null, partition, producerId);
+        }
 
-    private record Awaited(long producerId, short epoch, int sequence, int followersLeft) {
-        boolean precedes(RecordBatch batch) {
-            int distance = Sequence.minus(batch.baseSequence(), sequence);
-            return batch.producerId() == producerId
-                    && batch.producerEpoch() == epoch
-                    && distance > 0
-                    && distance < Integer.MAX_VALUE / 2;
+        static Writer byName(String topic, int partition, long producerId) {
+            return new Writer(Uuid.ZERO, topic, partition, producerId);
         }
     }
 
-    private final Map<TopicPartition, Awaited> awaited = new HashMap<>();
+    /** A batch for a partition that the broker does not know yet. */
+    record Early(Writer writer, BatchSequence sequence) {}
 
-    static RetryOrder of(ConnectionInfo connection) {
-        return connection.attachments().get(RetryOrder.class, RetryOrder::new);
+    private record Refusal(BatchSequence sequence, long steadyMs) {}
+
+    RetryOrder(PartitionTable table, ClusterViews views) {
+        this.table = table;
+        this.views = views;
     }
 
-    /** Returns the batches of a request, with a retriable refusal for each that has to wait for an earlier one. */
-    List<IncomingBatch> keep(List<IncomingBatch> batches, Map<TopicPartition, RecordBatch> undecided) {
-        if (awaited.isEmpty() && undecided.isEmpty()) {
-            return batches;
+    void refused(IncomingBatch batch, ShardTurn turn) {
+        refused(writerOf(batch), batch.sequence(), turn);
+    }
+
+    void refused(Writer writer, BatchSequence sequence, ShardTurn turn) {
+        keep(writer, new Refusal(sequence, turn.steadyMs()));
+        reviewLater(turn);
+    }
+
+    /** False if the batch must wait for the retry of an earlier one. Any other batch of its producer ends that wait. */
+    boolean admits(Partition partition, IncomingBatch batch) {
+        if (refusals.isEmpty() || batch.sequence() == null) {
+            return true;
         }
-        List<IncomingBatch> kept = new ArrayList<>(batches.size());
-        for (IncomingBatch batch : batches) {
-            RecordBatch unknown = undecided.get(batch.partition());
-            RecordBatch header = batch.admission() instanceof Admission.Admitted admitted ? admitted.batch() : unknown;
-            boolean waits = header != null && waits(batch.partition(), header);
-            if (!waits && unknown != null && unknown.hasProducerId()) {
-                awaited.put(
-                        batch.partition(),
-                        new Awaited(
-                                unknown.producerId(), unknown.producerEpoch(), unknown.baseSequence(), FOLLOWERS_MAX));
+        Writer writer = writerOf(batch);
+        giveId(Writer.byName(batch.partition().topic(), writer.partition(), writer.producerId()), batch.topicId());
+        Refusal earliest = refusals.get(writer);
+        if (earliest != null && earliest.sequence().precedes(batch.sequence()) && !knows(partition, writer)) {
+            return false;
+        }
+        refusals.remove(writer);
+        return true;
+    }
+
+    private static Writer writerOf(IncomingBatch batch) {
+        return Writer.byId(
+                batch.topicId(), batch.partition().partition(), batch.sequence().producerId());
+    }
+
+    private static boolean knows(Partition partition, Writer writer) {
+        return partition != null
+                && partition.log().producers().producer(writer.producerId()).isPresent();
+    }
+
+    private void keep(Writer writer, Refusal refusal) {
+        Refusal known = refusals.get(writer);
+        if (known == null || !known.sequence().precedes(refusal.sequence())) {
+            refusals.putLast(writer, refusal);
+        }
+        if (refusals.size() > REFUSALS_MAX) {
+            refusals.pollFirstEntry();
+        }
+    }
+
+    private void giveId(Writer byName, Uuid topicId) {
+        Refusal refusal = refusals.remove(byName);
+        if (refusal != null) {
+            keep(Writer.byId(topicId, byName.partition(), byName.producerId()), refusal);
+        }
+    }
+
+    private void reviewLater(ShardTurn turn) {
+        if (!isReviewDue && !refusals.isEmpty()) {
+            isReviewDue = true;
+            turn.timers().at(turn.nowMs() + REVIEW_EVERY_MS, nowMs -> {
+                isReviewDue = false;
+                review(turn.steadyMs());
+                reviewLater(turn);
+            });
+        }
+    }
+
+    /**
+     * The retry may have gone to another leader. Its refusal must then hold up nothing later: neither in another topic of
+     * the same name, nor after the producer has expired from this replica.
+     */
+    private void review(long steadyMs) {
+        refusals.values().removeIf(refusal -> steadyMs - refusal.steadyMs() >= MEMORY_MS);
+        TopicsImage topics = views.current().image().topics();
+        for (Writer writer : List.copyOf(refusals.keySet())) {
+            boolean isByName = writer.unknownTopic() != null;
+            TopicImage topic = isByName ? topics.topic(writer.unknownTopic()) : topics.topic(writer.topicId());
+            if (topic == null) {
+                continue;
             }
-            kept.add(waits ? refused(batch) : batch);
+            if (isByName) {
+                giveId(writer, topic.id());
+            } else if (knows(table.online(new TopicPartition(topic.name(), writer.partition())), writer)) {
+                refusals.remove(writer);
+            }
         }
-        return kept;
-    }
-
-    private boolean waits(TopicPartition partition, RecordBatch batch) {
-        Awaited first = awaited.remove(partition);
-        boolean waits = first != null && first.precedes(batch);
-        if (waits && first.followersLeft() > 1) {
-            awaited.put(
-                    partition,
-                    new Awaited(first.producerId(), first.epoch(), first.sequence(), first.followersLeft() - 1));
-        }
-        return waits;
-    }
-
-    private static IncomingBatch refused(IncomingBatch batch) {
-        var refusal = new Admission.Refused(
-                SchemaValidation.UNDECIDED, "an earlier batch of the producer waits for the topic _schemas", List.of());
-        return new IncomingBatch(
-                batch.place(), batch.partition(), batch.topicId(), batch.sentBytes(), refusal, batch.transaction());
     }
 }

@@ -2,7 +2,6 @@ package io.ottla.broker.api.produce;
 
 import io.ottla.broker.data.partition.SchemaRules;
 import io.ottla.broker.data.partition.TopicSettings;
-import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.SubjectName;
@@ -11,14 +10,10 @@ import io.ottla.schemas.payload.PayloadCheck;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
-import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.RecordCheck;
 import io.ottla.wire.batch.RecordView;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -43,7 +38,7 @@ final class SchemaValidation {
     private final SchemaSource source;
     private final Registry registry;
     private final boolean hasCaughtUp;
-    private final Map<TopicPartition, RecordBatch> undecided = new HashMap<>();
+    private int undecidedBatches;
     private int invalidBatches;
     private int faults;
 
@@ -67,12 +62,11 @@ final class SchemaValidation {
      *
      * @param admit runs all checks of the batch, with the given one
      */
-    Admission decide(
-            TopicPartition target, TopicSettings topic, ByteBuffer bytes, Function<RecordCheck, Admission> admit) {
+    Admission decide(TopicPartition target, TopicSettings topic, Function<RecordCheck, Admission> admit) {
         BatchCheck check = new BatchCheck(target.topic(), topic);
         Admission admission = admit.apply(check);
         if (check.isUndecided) {
-            undecided.put(target, RecordBatch.at(bytes, bytes.position()));
+            undecidedBatches++;
             return new Admission.Refused(
                     UNDECIDED,
                     "a record has a schema that the broker does not know, and the topic _schemas cannot be read now",
@@ -90,16 +84,15 @@ final class SchemaValidation {
     }
 
     boolean hasUndecided() {
-        return !undecided.isEmpty();
+        return undecidedBatches > 0;
     }
 
-    /** Makes the verdicts final: counts the refusals, and refuses the batches that would overtake an undecided one. */
-    List<IncomingBatch> conclude(List<IncomingBatch> batches, ConnectionInfo connection) {
+    /** Makes the verdicts final: counts the refusals. */
+    void conclude() {
         if (invalidBatches > 0 || hasUndecided()) {
             source.invalid().add(invalidBatches);
-            source.undecided().add(undecided.size());
+            source.undecided().add(undecidedBatches);
         }
-        return RetryOrder.of(connection).keep(batches, undecided);
     }
 
     /** Checks the records of one batch. */

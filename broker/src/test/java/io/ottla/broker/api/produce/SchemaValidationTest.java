@@ -168,10 +168,10 @@ class SchemaValidationTest {
 
         var second = sendAt(1, 3);
         schemas.fail();
-        assertThat(errorOf(second).isRetriable()).isTrue();
+        assertThat(errorOf(second)).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         schemas.succeed();
-        assertThat(errorOf(sendAt(1, 3)).isRetriable()).isTrue();
-        assertThat(errorOf(sendAt(2, 1)).isRetriable()).isTrue();
+        assertThat(errorOf(sendAt(1, 3))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(errorOf(sendAt(2, 1))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
 
         for (int sequence = 0; sequence < 3; sequence++) {
             assertThat(answer(sendAt(sequence, 3)).baseOffset()).isEqualTo(sequence);
@@ -182,9 +182,8 @@ class SchemaValidationTest {
     void theWaitEndsIfTheRetryNeverComes() {
         sendAt(0, 3);
         schemas.fail();
-        for (int sequence = 1; sequence <= RetryOrder.FOLLOWERS_MAX; sequence++) {
-            assertThat(errorOf(sendAt(sequence, 1)).isRetriable()).isTrue();
-        }
+        assertThat(errorOf(sendAt(1, 1))).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        broker.advance(121_000);
         assertThat(errorOf(sendAt(1, 1))).isEqualTo(ErrorCode.NONE);
     }
 

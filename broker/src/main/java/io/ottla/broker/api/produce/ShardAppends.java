@@ -1,0 +1,69 @@
+package io.ottla.broker.api.produce;
+
+import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.coordinator.guard.TransactionalBatch;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReceiver;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Takes the batches of Produce requests to the partitions of one shard. Owned by the shard. */
+record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder order) {
+    private static final Admission.Refused OVERTAKES = new Admission.Refused(
+            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "an earlier batch of the producer has to be sent again", List.of());
+
+    /**
+     * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
+     * short time.
+     */
+    void append(IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+        Partition partition = table.online(batch.partition());
+        if (partition == null) {
+            appendWhenOpen(batch, acks, turn, to);
+        } else if (partition.mayLeadSoon(turn.steadyMs())) {
+            table.early()
+                    .park(
+                            batch.partition(),
+                            partition.leadership().epoch(),
+                            () -> appendWhenOpen(batch, acks, turn, to),
+                            turn);
+        } else {
+            appendNow(partition, batch, acks, turn, to);
+        }
+    }
+
+    private void appendWhenOpen(IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+        table.find(
+                batch.partition(),
+                PartitionReceiver.of(
+                        found -> {
+                            if (!to.isAnswered()) {
+                                appendNow(found, batch, acks, turn, to);
+                            }
+                        },
+                        error -> to.accept(AppendReply.refused(error))));
+    }
+
+    private void appendNow(
+            Partition partition, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+        Admission admission = order.admits(partition, batch) ? batch.admission() : OVERTAKES;
+        if (admission instanceof Admission.Refused refused) {
+            table.refuse(batch.partition(), refused, batch.sentBytes(), to);
+            return;
+        }
+        ByteBuffer bytes = ((Admission.Admitted) admission).batch().bytes();
+        TransactionalBatch transaction = batch.transaction();
+        if (transaction == null) {
+            table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
+        } else {
+            TransactionalAppend append =
+                    new TransactionalAppend(table, batch.topicId(), bytes, acks, transaction.protocol(), to);
+            guards.admit(table, batch.partition(), transaction, turn, append);
+        }
+    }
+}
