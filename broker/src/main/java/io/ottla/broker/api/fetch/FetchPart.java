@@ -38,6 +38,11 @@ record FetchPart(
     }
 
     @Override
+    public boolean isLeaderOf(Partition partition) {
+        return shard.isFromLeader(partition, asked);
+    }
+
+    @Override
     public void failed(ErrorCode error) {
         part.answer(place, FetchedRecords.failed(asked.target(), error));
     }

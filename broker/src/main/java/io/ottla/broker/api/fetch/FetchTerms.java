@@ -1,6 +1,8 @@
 package io.ottla.broker.api.fetch;
 
+import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.controller.access.Operation;
@@ -30,6 +32,14 @@ record FetchTerms(
         Access access) {
     boolean fromFollower() {
         return follower != null;
+    }
+
+    /** A damaged leader asks its followers for the records that it cannot read. */
+    boolean isFromLeader(Partition partition, FetchPartition asked) {
+        return fromFollower()
+                && !partition.leadership().leads()
+                && partition.leadership().leaderId() == follower.brokerId()
+                && partition.leadership().epoch() == asked.currentLeaderEpoch();
     }
 
     /** Tells if the client may read a topic. A follower needs a right to the cluster instead. */

@@ -188,12 +188,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 : error;
     }
 
-    /** A damaged leader asks its followers for the records that it cannot read. */
     private boolean isFromLeader() {
-        return terms.fromFollower()
-                && !partition.leadership().leads()
-                && partition.leadership().leaderId() == terms.follower().brokerId()
-                && partition.leadership().epoch() == asked.currentLeaderEpoch();
+        return terms.isFromLeader(partition, asked);
     }
 
     private List<AbortedTransaction> aborted(Batches batches, LogSlice slice) {

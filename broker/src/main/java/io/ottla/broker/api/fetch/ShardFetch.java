@@ -93,6 +93,10 @@ final class ShardFetch {
         return true;
     }
 
+    boolean isFromLeader(Partition partition, FetchPartition asked) {
+        return terms.isFromLeader(partition, asked);
+    }
+
     boolean isFirstRead() {
         return isFirstRead;
     }

@@ -36,26 +36,21 @@ public record TrialReads(
         FollowSettings settings,
         LongSupplier brokerEpoch) {
 
-    public sealed interface Answer {
-        /** True if the replica has delivered the batch at {@code offset}, for which it was asked. */
-        default boolean has(long offset) {
-            return this instanceof Delivered sound && sound.firstOffset() <= offset;
-        }
-    }
-
-    /** The replica has sent sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded. */
-    public record Delivered(long firstOffset, long endOffset, long highWatermark) implements Answer {}
-
-    /** The replica cannot read the records from its disk, or they are outside its log. */
-    public record Lacking() implements Answer {}
+    /**
+     * The replica has sent sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded. A follower
+     * passes over the records that it lacks.
+     *
+     * @param firstOffset {@link Long#MAX_VALUE} if the replica has no batch from the asked offset on
+     */
+    public record Delivered(long firstOffset, long endOffset, long highWatermark) {}
 
     /**
      * Fetches once. Called on the partition's shard.
      *
      * @param offset must be below the high watermark if a leader is asked. It would take this replica for caught up
-     * @param then called on the shard; gets nothing after any other error
+     * @param then called on the shard; gets nothing after an error, or if the first batch is damaged
      */
-    public void read(Partition partition, int replicaId, long offset, Consumer<Optional<Answer>> then) {
+    public void read(Partition partition, int replicaId, long offset, Consumer<Optional<Delivered>> then) {
         int leaderEpoch = partition.leadership().epoch();
         FetchPartition wanted = new FetchPartition()
                 .partition(partition.name().partition())
@@ -84,13 +79,12 @@ public record TrialReads(
                 .findFirst();
     }
 
-    private static Optional<Answer> check(PartitionData data, long offset, int leaderEpoch) {
+    private static Optional<Delivered> check(PartitionData data, long offset, int leaderEpoch) {
         if (data.errorCode() != ErrorCode.NONE.code()) {
-            boolean isLacking = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code()
-                    || data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code();
-            return isLacking ? Optional.of(new Lacking()) : Optional.empty();
+            return Optional.empty();
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
+        boolean isEmpty = !records.hasRemaining();
         BatchCursor batches = new BatchCursor(records);
         long firstOffset = Long.MAX_VALUE;
         long endOffset = offset;
@@ -106,6 +100,8 @@ public record TrialReads(
         } catch (MalformedMessage damaged) {
             return Optional.empty();
         }
-        return Optional.of(new Delivered(firstOffset, endOffset, data.highWatermark()));
+        return isEmpty || firstOffset != Long.MAX_VALUE
+                ? Optional.of(new Delivered(firstOffset, endOffset, data.highWatermark()))
+                : Optional.empty();
     }
 }

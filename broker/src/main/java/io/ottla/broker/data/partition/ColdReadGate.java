@@ -5,6 +5,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.ColdRead;
 import io.ottla.storage.log.ColdReads;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  * client that reads old records does not delay other clients.
  *
  * <p>If a partition has other replicas, no reader gets past damage or a hole, since another replica may have the
- * records. {@link SkippedDamage} is the exception. Owned by the {@link PartitionTable} of a shard.
+ * records. The exceptions are {@link SkippedDamage}, and a leader that asks what its follower has. Owned by the {@link PartitionTable} of a shard.
  */
 public final class ColdReadGate {
     private final PartitionTable table;
@@ -50,13 +51,14 @@ public final class ColdReadGate {
     private ReadElsewhere readIfCached(
             Partition partition, long askedOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
         ColdReads reads = partition.log().coldReads();
-        Optional<OffsetRange> damage =
-                partition.leadership().replicated() ? reads.damageAt(askedOffset) : Optional.empty();
-        if (damage.isPresent() && !skipped.allows(partition, damage.get(), turn.steadyMs())) {
+        boolean isForLeader = reader.isLeaderOf(partition);
+        long offset = isForLeader ? nearestLocalOffset(partition.log(), askedOffset) : askedOffset;
+        Optional<OffsetRange> damage = partition.leadership().replicated() ? reads.damageAt(offset) : Optional.empty();
+        if (damage.isPresent() && !isForLeader && !skipped.allows(partition, damage.get(), offset, turn.steadyMs())) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
-        long startOffset = damage.isPresent() ? damage.get().toOffset() : askedOffset;
+        long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
         Optional<ColdRead> cold = reads.before(startOffset, maxBytes, checkOf(partition));
         if (cold.isPresent() && !open) {
             return new ReadElsewhere(partition, cold.get(), startOffset, maxBytes, reader);
@@ -71,9 +73,17 @@ public final class ColdReadGate {
         return null;
     }
 
-    /** Notes whether all running replicas lack the records that this leader cannot read. It holds for this epoch. */
-    public void noteOthers(Partition leader, OffsetRange damage, boolean isLackedByAll) {
-        skipped.note(leader, damage, isLackedByAll);
+    private static long nearestLocalOffset(PartitionLog log, long offset) {
+        return Math.min(Math.max(offset, log.tier().localStartOffset()), log.logEndOffset());
+    }
+
+    /**
+     * Notes which of the records that this leader cannot read all running replicas lack too. It holds for this epoch.
+     *
+     * @param lackedFromOffset they lack the range from this offset to its end; the end itself if they may have the last record
+     */
+    public void noteOthers(Partition leader, OffsetRange damage, long lackedFromOffset) {
+        skipped.note(leader, damage, lackedFromOffset);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {

@@ -121,7 +121,8 @@ public final class PartitionFailures {
     ErrorCode readFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
-            // A leader takes a storage error to mean that this replica has lost the records. A shortage loses none.
+            // A leader of release 1.0.0 takes a storage error to mean that this replica has lost the records. A
+            // shortage loses none.
             boolean hasRecords =
                     refused instanceof Shortage && !partition.leadership().leads();
             return hasRecords ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR;

@@ -24,6 +24,11 @@ public interface PartitionReader {
      */
     boolean waitsForLog();
 
+    /** True if the reader is the leader of this follower. It asks for the first batch that can be read from its offset on. */
+    default boolean isLeaderOf(Partition partition) {
+        return false;
+    }
+
     /** The partition is missing, or cannot be read. */
     void failed(ErrorCode error);
 

@@ -22,16 +22,17 @@ final class SkippedDamage {
     private final Map<ReplicaId, Map<OffsetRange, Range>> ranges = new HashMap<>();
 
     private static final class Range {
-        /** The leader epoch in which all running replicas lack these records. */
+        /** The leader epoch in which all running replicas lack the records from {@link #lackedFromOffset} on. */
         int lackedInEpoch = NO_EPOCH;
 
+        long lackedFromOffset;
         OptionalLong firstRefusedMs = OptionalLong.empty();
         boolean isSkipLogged;
         boolean isWaitLogged;
     }
 
-    /** Called when a reader asks for damaged records. Returns true if it may go on after them. */
-    boolean allows(Partition partition, OffsetRange damage, long steadyMs) {
+    /** Called when a reader asks for a damaged offset. Returns true if it may go on after the damage. */
+    boolean allows(Partition partition, OffsetRange damage, long offset, long steadyMs) {
         if (!partition.leadership().leads()) {
             return false;
         }
@@ -40,20 +41,21 @@ final class SkippedDamage {
             logLongWait(partition, damage, range, steadyMs);
             return false;
         }
-        boolean isLacked = range.lackedInEpoch == partition.leadership().epoch();
+        boolean isLacked = range.lackedInEpoch == partition.leadership().epoch() && offset >= range.lackedFromOffset;
         if (isLacked && !range.isSkipLogged) {
             range.isSkipLogged = true;
             LOG.warn(
                     "Readers of {} skip the damaged offsets {}, since its topic has unclean.leader.election.enable=true",
                     partition,
-                    damage);
+                    new OffsetRange(range.lackedFromOffset, damage.toOffset()));
         }
         return isLacked;
     }
 
-    void note(Partition leader, OffsetRange damage, boolean isLackedByAll) {
-        rangeOf(leader, damage).lackedInEpoch =
-                isLackedByAll ? leader.leadership().epoch() : NO_EPOCH;
+    void note(Partition leader, OffsetRange damage, long lackedFromOffset) {
+        Range range = rangeOf(leader, damage);
+        range.lackedInEpoch = leader.leadership().epoch();
+        range.lackedFromOffset = lackedFromOffset;
     }
 
     private Range rangeOf(Partition partition, OffsetRange damage) {

@@ -5,21 +5,32 @@ import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.OffsetRange;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Asks the running replicas for the records that their leader cannot read. The leader may give up a range once all of
- * them lack it. Owned by the partition's shard.
+ * Asks the running replicas for the records that their leader cannot read. The leader may give up the end of a range
+ * that all of them lack. Owned by the partition's shard.
  *
- * <p>Replicas that lack the same record may lack different numbers of later ones. The replica whose damage ends first
- * must be the one that lets readers skip. So the question is for the last record of a range.
+ * <pre>
+ *   offset      3 4 5 6 7 8
+ *   leader      x x x x x .     x: damaged
+ *   follower    x x . x x .     This leader lets readers skip 6 and 7. For 3 to 5, they wait until the follower leads.
+ * </pre>
+ *
+ * <p>A follower answers with its first sound batch from the asked offset on, so a binary search finds its last one in a
+ * range. An error tells nothing: a replica that is offline, for example, may return with the records.
  */
 final class DamageSurvey {
     /** A replica that has just stopped gets this long to return. */
     private static final long PATIENCE_MS = 30_000;
 
     private static final long ASK_AGAIN_MS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(DamageSurvey.class);
 
     private final Partition partition;
     private final TrialReads reads;
@@ -27,16 +38,16 @@ final class DamageSurvey {
     /** The questions of {@link #epoch}. */
     private final Map<Question, Inquiry> inquiries = new HashMap<>();
 
+    /** For each replica whose last answer was an error, the time of the first such question. */
+    private final Map<Integer, Long> failingSinceMs = new HashMap<>();
+
+    private final Set<Integer> logged = new HashSet<>();
+
     private int epoch = -1;
     private List<Integer> running = List.of();
     private long runningSinceMs;
 
     private record Question(int replicaId, OffsetRange range) {}
-
-    private static final class Inquiry {
-        long askAtMs = Long.MIN_VALUE;
-        boolean isLacked;
-    }
 
     DamageSurvey(Partition partition, TrialReads reads, long nowMs) {
         this.partition = partition;
@@ -54,6 +65,7 @@ final class DamageSurvey {
             running = others;
             runningSinceMs = nowMs;
             inquiries.clear();
+            failingSinceMs.clear();
         }
         if (epoch != partition.leadership().epoch()) {
             epoch = partition.leadership().epoch();
@@ -63,31 +75,88 @@ final class DamageSurvey {
             return;
         }
         for (OffsetRange range : partition.log().health().damage()) {
-            boolean isLacked = partition.settings().acceptsLoss() && isLackedByAll(range, nowMs);
-            gate.noteOthers(partition, range, isLacked && nowMs - runningSinceMs >= PATIENCE_MS);
+            long lackedFromOffset =
+                    partition.settings().acceptsLoss() ? lackedByAllFrom(range, nowMs) : range.toOffset();
+            gate.noteOthers(
+                    partition, range, nowMs - runningSinceMs >= PATIENCE_MS ? lackedFromOffset : range.toOffset());
         }
     }
 
-    private boolean isLackedByAll(OffsetRange range, long nowMs) {
-        boolean isLacked = true;
+    private long lackedByAllFrom(OffsetRange range, long nowMs) {
+        long offset = range.fromOffset();
         for (int replicaId : running) {
-            Question question = new Question(replicaId, range);
-            Inquiry inquiry = inquiries.computeIfAbsent(question, any -> new Inquiry());
-            if (!inquiry.isLacked && nowMs >= inquiry.askAtMs) {
-                ask(question, inquiry, nowMs);
-            }
-            isLacked &= inquiry.isLacked;
+            Inquiry inquiry = inquiries.computeIfAbsent(new Question(replicaId, range), Inquiry::new);
+            inquiry.searchIfDue(nowMs);
+            offset = Math.max(offset, inquiry.lackedFromOffset);
         }
-        return isLacked;
+        return offset;
     }
 
-    /** A replica that gives no answer may have the record. */
-    private void ask(Question question, Inquiry inquiry, long nowMs) {
-        long offset = question.range().toOffset() - 1;
-        inquiry.askAtMs = Long.MAX_VALUE;
-        reads.read(partition, question.replicaId(), offset, answer -> {
-            inquiry.askAtMs = nowMs + ASK_AGAIN_MS;
-            inquiry.isLacked = answer.filter(given -> !given.has(offset)).isPresent();
-        });
+    private void failed(Question question, long askedMs) {
+        int replicaId = question.replicaId();
+        long sinceMs = failingSinceMs.computeIfAbsent(replicaId, any -> askedMs);
+        if (askedMs - sinceMs >= PATIENCE_MS && logged.add(replicaId)) {
+            LOG.warn(
+                    "Readers of {} wait at the damaged offsets {}, since broker {} does not tell whether it has them."
+                            + " Bring its replica online, or stop that broker to give them up",
+                    partition,
+                    question.range(),
+                    replicaId);
+        }
+    }
+
+    /** The search for one replica's last record in a range. It is repeated, since the replica may find more damage. */
+    private final class Inquiry {
+        private final Question question;
+
+        /** The replica lacks the range from here on. It cannot get these records while this broker leads. */
+        private long lackedFromOffset;
+
+        private long searchAtMs = Long.MIN_VALUE;
+
+        Inquiry(Question question) {
+            this.question = question;
+            this.lackedFromOffset = question.range().toOffset();
+        }
+
+        /** Begins at the end, since most replicas are sound. */
+        void searchIfDue(long nowMs) {
+            long fromOffset = question.range().fromOffset();
+            if (fromOffset < lackedFromOffset && nowMs >= searchAtMs) {
+                searchAtMs = Long.MAX_VALUE;
+                ask(lackedFromOffset - 1, fromOffset, nowMs);
+            }
+        }
+
+        /** @param openFromOffset the offsets from here up to {@link #lackedFromOffset} are still in question */
+        private void ask(long offset, long openFromOffset, long beganMs) {
+            int askedEpoch = epoch;
+            reads.read(partition, question.replicaId(), offset, answer -> {
+                searchAtMs = beganMs + ASK_AGAIN_MS;
+                if (partition.leadership().epoch() != askedEpoch) {
+                    // A new leader would take the next question for the position of this replica.
+                    return;
+                }
+                if (answer.isPresent()) {
+                    failingSinceMs.remove(question.replicaId());
+                    narrow(offset, answer.get().firstOffset(), openFromOffset, beganMs);
+                } else {
+                    failed(question, beganMs);
+                }
+            });
+        }
+
+        private void narrow(long askedOffset, long foundOffset, long openFromOffset, long beganMs) {
+            long fromOffset = openFromOffset;
+            if (foundOffset < lackedFromOffset) {
+                fromOffset = Math.max(askedOffset, foundOffset) + 1;
+            } else {
+                lackedFromOffset = askedOffset;
+            }
+            if (fromOffset < lackedFromOffset) {
+                searchAtMs = Long.MAX_VALUE;
+                ask((fromOffset + lackedFromOffset) >>> 1, fromOffset, beganMs);
+            }
+        }
     }
 }

@@ -63,9 +63,7 @@ final class SourceCheck {
         isReading = true;
         reads.read(partition, partition.leadership().leaderId(), offset, answer -> {
             isReading = false;
-            if (answer.orElse(null) instanceof TrialReads.Delivered sound) {
-                delivered(offset, sound, turn);
-            }
+            answer.ifPresent(sound -> delivered(offset, sound, turn));
         });
     }
 

@@ -84,7 +84,7 @@ class DamagedReplicaTest {
                 broker.service.partitions().tableOf(topic.partition().name());
         table.shard()
                 .send(turn ->
-                        table.coldReads().noteOthers(topic.partition(), new OffsetRange(offset, offset + 1), true));
+                        table.coldReads().noteOthers(topic.partition(), new OffsetRange(offset, offset + 1), offset));
         broker.settle();
     }
 
@@ -99,6 +99,20 @@ class DamagedReplicaTest {
 
         assertThat(read(0)).isEqualTo("1:b");
         assertThat(read(2)).isEqualTo("KAFKA_STORAGE_ERROR");
+    }
+
+    @Test
+    void aFollowerGivesItsLeaderTheNextBatchThatItCanRead() {
+        noteHole(1);
+        topic.elect(2);
+        int epoch = topic.partition().leadership().epoch();
+
+        assertThat(Records.values(topic.fetch(ReplicatedTopic.TWO, 1, epoch).records()))
+                .containsExactly("2:c");
+        FetchResponse.PartitionData afterItsEnd = topic.fetch(ReplicatedTopic.TWO, 9, epoch);
+        assertThat(afterItsEnd.errorCode()).isZero();
+        assertThat(Records.values(afterItsEnd.records())).isEmpty();
+        assertThat(topic.fetch(ReplicatedTopic.THREE, 1, epoch).errorCode()).isNotZero();
     }
 
     @Test

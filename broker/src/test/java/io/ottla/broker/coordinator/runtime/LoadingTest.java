@@ -7,6 +7,7 @@ import io.ottla.broker.coordinator.runtime.Diary.Command;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.AppendRequest;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchBuilder;
@@ -232,9 +233,8 @@ class LoadingTest {
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
         var table =
                 diaries.broker.service.partitions().tableOf(topic.partition().name());
-        table.shard()
-                .send(turn -> table.coldReads()
-                        .noteOthers(topic.partition(), log.health().damage().getFirst(), true));
+        OffsetRange damage = log.health().damage().getFirst();
+        table.shard().send(turn -> table.coldReads().noteOthers(topic.partition(), damage, damage.fromOffset()));
 
         diaries.broker.setConfig(Diary.Kind.TOPIC, "unclean.leader.election.enable", "true");
         diaries.broker.advance(2_000);

@@ -7,6 +7,7 @@ import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,6 +129,74 @@ class AcceptedDamageTest {
         });
     }
 
+    @Test
+    @Seeded(3)
+    void theBatchesBeforeTheLastOfADamagedRangeAreKept(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(BATCHES);
+                List.of(2, 3).forEach(node -> partition.flip(node, 1, 2));
+                partition.restart(1, () -> partition.lose(1, 1));
+                partition.cluster.network().advance(120_000);
+                advanceUntil(partition, () -> partition.state().leader() != 1);
+                advanceUntil(partition, () -> partition.state().leader() == 1);
+                partition.configure("unclean.leader.election.enable", "true");
+                partition.cluster.run(800);
+
+                assertThat(partition.read(1, 5).errorCode()).isZero();
+                assertThat(partition.read(1, 4).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+                giveUp(partition, List.of(5L));
+            }
+        });
+    }
+
+    @Test
+    @Seeded(3)
+    void aBatchInTheMiddleOfADamagedRangeIsKept(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(BATCHES);
+                List.of(0, 2).forEach(batch -> partition.flip(3, 1, batch));
+                List.of(1, 2).forEach(node -> partition.restart(node, () -> partition.lose(node, 1)));
+                partition.cluster.network().advance(120_000);
+
+                giveUp(partition, List.of(3L, 5L));
+            }
+        });
+    }
+
+    @Test
+    @Seeded(3)
+    void aBatchIsKeptWhileItsHolderIsOffline(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(BATCHES);
+                Path folder = partition.log(3).folder();
+                SimulatedDisk disk = partition.cluster.host(3).disk();
+                partition.cluster.log().expectFindings();
+                disk.inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE && path.startsWith(folder)
+                        ? Optional.of(new IOException("Input/output error"))
+                        : Optional.empty());
+                partition.fill(1);
+                partition.await(
+                        "node 3 is offline", () -> !partition.state().isr().contains(3));
+                List.of(1, 2).forEach(node -> partition.flip(node, 1));
+                List.of(1, 2).forEach(partition::awaitDamage);
+                partition.configure("unclean.leader.election.enable", "true");
+
+                for (int round = 0; round < 12; round++) {
+                    partition.cluster.network().advance(10_000);
+                    assertThat(isSkipped(partition, 3)).isFalse();
+                }
+
+                disk.heal();
+                partition.restart(3, () -> {});
+                awaitRepairs(partition);
+                assertThat(ALL).allMatch(node -> partition.offsets(node).size() == BATCHES + 1);
+            }
+        });
+    }
+
     private static boolean isSkipped(ScriptedPartition partition, long offset) {
         int leader = partition.state().leader();
         return List.of(1, 2).contains(leader) && partition.read(leader, offset).errorCode() == 0;
@@ -135,17 +204,21 @@ class AcceptedDamageTest {
 
     private static void giveUp(ScriptedPartition partition, List<Long> lost) {
         partition.configure("unclean.leader.election.enable", "true");
-        advanceUntil(
-                partition,
-                () -> ALL.stream()
-                        .noneMatch(node -> partition.log(node).health().isDamaged()
-                                || partition.log(node).cuts().awaitsRepair()));
+        awaitRepairs(partition);
 
         List<Long> kept = LongStream.range(0, BATCHES)
                 .boxed()
                 .filter(offset -> !lost.contains(offset))
                 .toList();
         assertThat(ALL).allSatisfy(node -> assertThat(partition.offsets(node)).isEqualTo(kept));
+    }
+
+    private static void awaitRepairs(ScriptedPartition partition) {
+        advanceUntil(
+                partition,
+                () -> ALL.stream()
+                        .noneMatch(node -> partition.log(node).health().isDamaged()
+                                || partition.log(node).cuts().awaitsRepair()));
     }
 
     /** Lets time pass without clients, which is quicker. */

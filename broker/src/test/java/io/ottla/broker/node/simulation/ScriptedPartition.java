@@ -180,8 +180,14 @@ final class ScriptedPartition implements AutoCloseable {
 
     /** Damages the first batch of a segment, or undoes that. */
     void flip(int node, int segment) {
+        flip(node, segment, 0);
+    }
+
+    /** Damages one of a segment's batches, which must have the same size. */
+    void flip(int node, int segment, int batch) {
         cluster.log().expectFindings();
-        files(node).flipBit(segments(node).get(segment), Byte.SIZE * (RecordBatch.HEADER_SIZE + 30L));
+        long position = (long) batch * batch("at " + nowMs()).build().remaining();
+        files(node).flipBit(segments(node).get(segment), Byte.SIZE * (position + RecordBatch.HEADER_SIZE + 30));
     }
 
     void lose(int node, int segment) {
