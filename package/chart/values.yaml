@@ -26,6 +26,7 @@ storage:
   className: ""
 
 # Keys of server.properties, such as "num.partitions: 6".
+# A console behind an Ingress needs "ottla.console.listener: 0.0.0.0:9405", and "ottla.http.host.names: [console.example.org]".
 config: {}
 # A node needs twice this and 256 MiB; see "resources".
 heap: 512m

@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.raft.RaftTimeouts;
@@ -56,6 +57,7 @@ final class OttlaKeys {
             CONSOLE_LISTENER,
             SCHEMAS_LISTENER,
             Writes.KEY,
+            KnownHosts.KEY,
             RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,

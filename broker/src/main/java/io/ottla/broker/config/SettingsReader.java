@@ -179,6 +179,7 @@ final class SettingsReader {
             TestListener.check(given, node, network);
         }
         BrokerSettings broker = BrokerSettings.of(values);
+        HostNames.further(given);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);
         OttlaKeys.stateBytesMax(given);

@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.ForeignClasses;
+import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
 import io.ottla.broker.config.Settings;
@@ -261,7 +262,7 @@ public final class NodeStart {
         Listener source = settings.consoleSource();
         ConsoleEndpoint opened = ConsoleEndpoint.open(
                 new InetSocketAddress(wanted.host(), wanted.port()),
-                settings.network().hostNames(wanted),
+                HostNames.of(settings, wanted),
                 node.clockMs(),
                 tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
                 source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
 import io.ottla.broker.net.tls.TlsEndpoints;
@@ -40,7 +41,7 @@ final class RegistryListener {
         try {
             this.endpoint = new RegistryEndpoint(
                     new InetSocketAddress(wanted.host(), wanted.port()),
-                    node.settings().network().hostNames(wanted),
+                    HostNames.of(node.settings(), wanted),
                     tls,
                     node.metrics());
         } catch (IOException e) {

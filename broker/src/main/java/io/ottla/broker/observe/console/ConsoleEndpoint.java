@@ -8,6 +8,7 @@ import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
+import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.observe.web.secure.Users;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -97,12 +97,12 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private ConsoleEndpoint(
             InetSocketAddress address,
-            Set<String> names,
+            KnownHosts hosts,
             LongSupplier clockMs,
             Optional<TlsEndpoint> tls,
             Optional<SaslSettings> logins)
             throws IOException {
-        this.guard = new Guard(names);
+        this.guard = new Guard(hosts);
         this.clockMs = clockMs;
         this.logins = logins;
         this.live = new LiveAnswers(weights, clockMs);
@@ -123,21 +123,21 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * Starts to listen.
      *
      * @param address port 0 for any free port
-     * @param names the names, in lower case, by which browsers may reach the console
+     * @param hosts the names by which browsers may reach the console
      * @param tls the encryption of the listener that the console uses; empty if it has none
      * @param logins the logins of this listener; empty if it has none
      * @throws IOException when the console cannot listen there
      */
     public static ConsoleEndpoint open(
             InetSocketAddress address,
-            Set<String> names,
+            KnownHosts hosts,
             LongSupplier clockMs,
             Optional<TlsEndpoint> tls,
             Optional<SaslSettings> logins)
             throws IOException {
         ConsoleEndpoint endpoint;
         try {
-            endpoint = new ConsoleEndpoint(address, names, clockMs, tls, logins);
+            endpoint = new ConsoleEndpoint(address, hosts, clockMs, tls, logins);
         } catch (IOException e) {
             throw new IOException(
                     "the console cannot be served at " + address.getHostString() + ":" + address.getPort() + ": "

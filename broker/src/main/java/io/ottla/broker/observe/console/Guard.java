@@ -3,7 +3,6 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.Sites;
-import java.util.Set;
 
 /**
  * Decides which requests the console answers. Pages of other sites must not use the console through a user's browser.
@@ -11,7 +10,7 @@ import java.util.Set;
  * <ul>
  *   <li>{@code Host} must be an address or a known name. This stops sites whose name resolves to the console's address
  *       (DNS rebinding).
- *   <li>{@code Origin}, if there is one, must be the same as {@code Host}.
+ *   <li>{@code Origin}, if there is one, must be the same as {@code Host}, or a name that the settings add for a proxy.
  *   <li>{@code Sec-Fetch-Site} must not say that another site sends the request, unless the user follows a link.
  *   <li>A request that makes changes needs {@link #OWN_HEADER}. Before a browser lets another site send this header, it
  *       asks the console for permission, and gets none.
@@ -38,27 +37,22 @@ final class Guard {
      */
     record Sender(String method, String host, String origin, String site, String mode, String ownHeader) {}
 
-    /** @param names the names, in lower case, that lead to this console; {@code localhost} always does */
-    Guard(Set<String> names) {
-        this.hosts = new KnownHosts(Set.copyOf(names));
+    Guard(KnownHosts hosts) {
+        this.hosts = hosts;
     }
 
     void check(Sender sender) throws Refusal {
-        checkHost(sender.host());
-        if (Sites.isOther(sender.method(), sender.host(), sender.origin(), sender.site(), sender.mode())) {
-            throw new Refusal(FORBIDDEN, "pages of other sites cannot use the console");
+        if (!hosts.contain(sender.host())) {
+            throw new Refusal(
+                    MISDIRECTED,
+                    "This console does not know the name that you used for it. " + KnownHosts.adviceFor(sender.host()));
+        }
+        Sites.Page page = new Sites.Page(sender.method(), sender.host(), sender.origin(), sender.site(), sender.mode());
+        if (page.isOfOtherSite(hosts)) {
+            throw new Refusal(FORBIDDEN, "Pages of other sites cannot use the console." + page.advice());
         }
         if (Sites.isChange(sender.method()) && sender.ownHeader() == null) {
             throw new Refusal(FORBIDDEN, "a request that changes something needs the header " + OWN_HEADER);
-        }
-    }
-
-    private void checkHost(String host) throws Refusal {
-        if (!hosts.contain(host)) {
-            throw new Refusal(
-                    MISDIRECTED,
-                    "this console does not know the name that you used for it: use its address, or set the name in"
-                            + " ottla.console.listener");
         }
     }
 }

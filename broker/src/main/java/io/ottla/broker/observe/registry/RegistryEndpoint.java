@@ -23,7 +23,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -62,14 +61,13 @@ public final class RegistryEndpoint implements AutoCloseable {
      * Starts to listen.
      *
      * @param address port 0 for any free port
-     * @param names the names, in lower case, that lead to this broker
+     * @param hosts the names that lead to this broker
      */
-    public RegistryEndpoint(InetSocketAddress address, Set<String> names, Optional<TlsSockets> tls, Metrics metrics)
+    public RegistryEndpoint(InetSocketAddress address, KnownHosts hosts, Optional<TlsSockets> tls, Metrics metrics)
             throws IOException {
         this.metrics = metrics;
         this.server = tls.isPresent() ? HttpsListener.open(address, tls.get()) : HttpServer.create(address, BACKLOG);
-        this.guard =
-                new RegistryGuard(new KnownHosts(names), address().getAddress().isLoopbackAddress());
+        this.guard = new RegistryGuard(hosts, address().getAddress().isLoopbackAddress());
         this.exchanges = new Exchanges(
                 tls.isPresent() ? HttpsListener.threads() : Executors.newVirtualThreadPerTaskExecutor(),
                 EXCHANGES_MAX,

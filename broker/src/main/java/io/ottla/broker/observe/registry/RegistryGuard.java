@@ -32,16 +32,16 @@ record RegistryGuard(KnownHosts hosts, boolean isOnlyLocal) {
         if (!hosts.contain(host) && !PRIVATE_HOST.matcher(host).matches() && (isOnlyLocal || isOfBrowser(headers))) {
             throw new Refusal(
                     Reason.WRONG_HOST,
-                    "This registry does not know the name that you used for it. Use its address, or set the name in"
-                            + " ottla.schemas.listener.");
+                    "This registry does not know the name that you used for it. " + KnownHosts.adviceFor(host));
         }
-        if (Sites.isOther(
+        Sites.Page page = new Sites.Page(
                 method,
                 host,
                 headers.apply("Origin"),
                 headers.apply("Sec-Fetch-Site"),
-                headers.apply("Sec-Fetch-Mode"))) {
-            throw new Refusal(Reason.FORBIDDEN, "Pages of other sites cannot use the registry.");
+                headers.apply("Sec-Fetch-Mode"));
+        if (page.isOfOtherSite(hosts)) {
+            throw new Refusal(Reason.FORBIDDEN, "Pages of other sites cannot use the registry." + page.advice());
         }
         String type = headers.apply("Content-Type");
         if ((method.equals("POST") || method.equals("PUT"))

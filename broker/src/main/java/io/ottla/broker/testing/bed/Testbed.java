@@ -2,11 +2,11 @@ package io.ottla.broker.testing.bed;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.TestListener;
 import io.ottla.broker.node.TemporaryFolders;
-import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.testing.OttlaControl;
 import io.ottla.broker.testing.call.WrongArgumentException;
 import io.ottla.broker.testing.fault.FaultBook;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -51,10 +50,11 @@ public final class Testbed implements AutoCloseable {
     }
 
     private ControlEndpoint listen(Endpoint wanted, Settings settings) {
-        Set<String> names = settings.network().hostNames(wanted);
         try {
             return new ControlEndpoint(
-                    wanted, new KnownHosts(names), control.thenApply(ready -> new Routes(ready, this::advertise)));
+                    wanted,
+                    HostNames.of(settings, wanted),
+                    control.thenApply(ready -> new Routes(ready, this::advertise)));
         } catch (IOException e) {
             if (settings.storage().deleteOnClose()) {
                 TemporaryFolders.deleteEmpty(settings.storage().logDirs());

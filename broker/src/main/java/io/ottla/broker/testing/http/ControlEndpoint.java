@@ -94,7 +94,7 @@ public final class ControlEndpoint implements AutoCloseable {
         Headers headers = exchange.getRequestHeaders();
         if (!hosts.contain(headers.getFirst("Host"))) {
             return Answer.error(
-                    421, "the name in Host is unknown here: use the address, or set the name in ottla.test.listener");
+                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(headers.getFirst("Host")));
         }
         String site = headers.getFirst("Sec-Fetch-Site");
         if (headers.containsKey("Origin") || (site != null && !site.equals("none"))) {

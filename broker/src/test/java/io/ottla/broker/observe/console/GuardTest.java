@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.observe.console.Guard.Sender;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.web.KnownHosts;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuardTest {
     private static final String HOST = "localhost:9405";
 
-    private final Guard guard = new Guard(Set.of("kafka.example.org"));
+    private final Guard guard = new Guard(
+            new KnownHosts(Set.of("kafka.example.org"), Set.of("proxy.example.org", "edge:8443", "gate:443")));
 
     private void assertAnswered(Sender sender) {
         assertThatCode(() -> guard.check(sender)).doesNotThrowAnyException();
@@ -70,6 +72,29 @@ class GuardTest {
     void behindAProxyWithTlsThePageMaySendToo() {
         assertAnswered(
                 new Sender("POST", "kafka.example.org", "https://kafka.example.org", "same-origin", "cors", "1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://proxy.example.org", "https://edge:8443", "https://gate"})
+    void aProxyInTheSettingsMayReplaceTheHost(String origin) {
+        assertAnswered(new Sender("POST", HOST, origin, "same-origin", "cors", "1"));
+        assertRefused(new Sender("POST", HOST, origin, "same-site", "cors", "1"), 403);
+        assertRefused(new Sender("POST", HOST, origin, "same-origin", "cors", null), 403);
+        assertRefused(new Sender("POST", "evil.example.org", origin, "same-origin", "cors", "1"), 421);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://proxy.example.org:8443",
+                "https://edge",
+                "http://gate",
+                "https://a.proxy.example.org",
+                "https://kafka.example.org",
+                "ftp://proxy.example.org"
+            })
+    void theNeighboursOfAProxyAreOtherSites(String origin) {
+        assertRefused(new Sender("POST", HOST, origin, null, "cors", "1"), 403);
     }
 
     @Test

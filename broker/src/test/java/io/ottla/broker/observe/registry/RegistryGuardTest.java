@@ -24,6 +24,8 @@ class RegistryGuardTest {
             true  | PUT  | localhost:8081          | Content-Type    | application/json; charset=utf-8   | 0
             true  | POST | localhost:8081          | Content-Type    | application/octet-stream          | 0
             true  | GET  | other.example           |                 |                                   | 421
+            true  | GET  | schemas.example.com     |                 |                                   | 0
+            true  | POST | localhost               | Origin          | https://schemas.example.com       | 0
             true  | GET  | local.other.example     |                 |                                   | 421
             false | GET  | other.example           | User-Agent      | Mozilla/5.0                       | 421
             false | GET  | other.example           | Accept-Language | de                                | 421
@@ -39,7 +41,8 @@ class RegistryGuardTest {
         headers.put(header, value);
         int found = 0;
         try {
-            new RegistryGuard(new KnownHosts(Set.of("kafka.example.com")), isOnlyLocal).check(method, headers::get);
+            new RegistryGuard(new KnownHosts(Set.of("kafka.example.com"), Set.of("schemas.example.com")), isOnlyLocal)
+                    .check(method, headers::get);
         } catch (Refusal refusal) {
             found = refusal.reason().status();
         }
