@@ -113,10 +113,13 @@ async function openAndDelete (page, { admin }, topic) {
 async function showErrors (page, fits) {
   const errors = [['FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'], ['DescribeShareGroupOffsets', 'GROUP_AUTHORIZATION_FAILED']]
     .map(([api, error]) => ({ api, error, total: 1234, recent: 0 }))
+  const steps = [{ api: 'JoinGroup', error: 'MEMBER_ID_REQUIRED', total: 5, recent: 5 }]
   const now = await (await page.request.get(new URL('api/now', page.url()).href)).json()
-  await page.route('**/live/now', route => route.fulfill({ body: `${JSON.stringify({ ...now, errors })}\n` }))
+  await page.route('**/live/now', route => route.fulfill({ body: `${JSON.stringify({ ...now, errors, steps })}\n` }))
   await page.reload()
   await page.getByText('GROUP_AUTHORIZATION_FAILED').waitFor()
+  await page.getByText('Usual steps').click()
+  await page.getByText('MEMBER_ID_REQUIRED').waitFor()
   await fits(page, 'errors')
 }
 

@@ -16,7 +16,7 @@ async function post (url, headers, body) {
 export function schemaCases (broker, onPage, fits) {
   const register = (subject, schema) =>
     post(`${broker.registry}/subjects/${encodeURIComponent(subject)}/versions`, { 'Content-Type': 'application/json' }, JSON.stringify({ schema }))
-  const send = bytes => post(`${broker.console}/api/topics/quiet-31/messages`, { 'X-Ottla-Console': '1' }, Buffer.from(bytes))
+  const send = (bytes, query = '', topic = 'quiet-31') => post(`${broker.console}/api/topics/${topic}/messages${query}`, { 'X-Ottla-Console': '1' }, Buffer.from(bytes))
 
   async function readMessages (page) {
     await page.getByRole('searchbox').fill('"weight":21')
@@ -27,13 +27,35 @@ export function schemaCases (broker, onPage, fits) {
     await fits(page, 'decoded')
   }
 
+  async function type (page, value) {
+    await page.getByLabel('Value', { exact: true }).fill(value)
+    const [answer] = await Promise.all([page.waitForResponse(one => one.request().method() === 'POST'), page.getByRole('button', { name: 'Send', exact: true }).click()])
+    strictEqual(answer.status(), 409)
+    await page.getByText('Nothing was sent: quiet-32 has the subject quiet-32-value').waitFor()
+  }
+
   return {
+    'typed JSON enters a topic with a schema only as plain bytes, and is marked': onPage('#/topics/quiet-32', async page => {
+      const { id } = await register('quiet-32-value', parcel())
+      await send([0, 0, 0, 0, id, 42], '', 'quiet-32')
+      await page.getByText('Send a message').click()
+      await type(page, '{"weight":1}')
+      await type(page, '{"weight":2}')
+      await fits(page, 'refused')
+      await page.getByRole('button', { name: 'Send as plain bytes' }).click()
+      await page.getByText('Stored in partition 0 at offset 1').waitFor()
+      await page.locator('.message summary', { hasText: 'value without schema{"weight":2}' }).waitFor()
+      strictEqual(await page.locator('.message', { hasText: '{"weight":21}' }).locator('.mark').count(), 0)
+      await fits(page, 'plain')
+      page.troubles = page.troubles.filter(trouble => !trouble.includes('409'))
+    }),
+
     'a record is shown and found as JSON, and leads to its schema and the differences': onPage('#/topics/quiet-31', async page => {
       await register('quiet-31-value', parcel())
       const { id } = await register('quiet-31-value', parcel({ name: 'note', type: 'string', default: MARKUP }))
       await register(ODD_SUBJECT, parcel())
       await send([0, 0, 0, 0, id, 42, 2 * MARKUP.length, ...Buffer.from(MARKUP)])
-      await send([0, 0, 0, 1, 0, 42])
+      await send([0, 0, 0, 1, 0, 42], '?plain')
       await page.getByText('Not decoded: the registry has no schema with the id 256').waitFor({ state: 'attached' })
       await page.getByRole('link', { name: 'quiet-31-value', exact: true }).waitFor()
       await readMessages(page)

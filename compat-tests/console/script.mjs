@@ -160,6 +160,18 @@ await check('the readers of a topic are unknown while groups are missing', async
   match(show('topics()', { found: 1, topics, groupsMissing: 'a reason' }), /Groups may be missing: a reason.*orders.*unknown/)
 })
 
+await check('a partition stands out only with enough records', async () => {
+  const { run } = await open(503)
+  const shown = (recordsPerS, sizeBytes, endOffset) => {
+    const partitions = [0, 1, 2].map(partition => ({ partition, leader: 1, replicas: [1], inSync: [1], recordsPerS: 0, sizeBytes: 0, endOffset: 0 }))
+    Object.assign(partitions[2], { recordsPerS, sizeBytes, endOffset })
+    return run(`new Topic('orders').showPartitions(${JSON.stringify({ recordsPerS, partitions })})`).text
+  }
+  for (const few of [[0.1, 80, 1], [0, 80, 1], [0, 900_000, 1], [200, 16_000, 2000]]) doesNotMatch(shown(...few), /% of the/)
+  match(shown(5000, 90_000, 5000), /Partition 2: 100 % of the records/)
+  match(shown(0, 900_000, 5000), /Partition 2: 100 % of the data/)
+})
+
 await check('a mirror shows its lag, and what it cannot copy', async () => {
   const { run } = await open(503)
   const shown = it => run(`mirror(${JSON.stringify({ partitionCount: 4, mirror: it })})`).text

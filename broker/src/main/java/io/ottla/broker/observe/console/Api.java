@@ -8,6 +8,7 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.schema.RecordDecoder;
+import io.ottla.broker.observe.console.schema.SchemaCheck;
 import io.ottla.broker.observe.console.schema.SchemaSight;
 import io.ottla.broker.observe.console.schema.SubjectPages;
 import io.ottla.broker.observe.console.setting.Configured;
@@ -329,11 +330,16 @@ final class Api {
     }
 
     /** Answers a POST. */
-    JsonObject post(String path, String rawQuery, Body body) throws Exception {
+    byte[] post(String path, String rawQuery, Body body) throws Exception {
         Query query = Query.parse(rawQuery);
         Route route = Route.of(path, query);
         try {
-            return asClient(client -> change(client, route, query, body));
+            return registry.isPresent()
+                    ? registry.get()
+                            .render(
+                                    home,
+                                    sight -> change(route, query, body, Optional.of(new SchemaCheck(sight, clockMs))))
+                    : change(route, query, body, Optional.empty());
         } catch (RefusedLoginException e) {
             checkLogin();
             throw e;
@@ -342,11 +348,18 @@ final class Api {
         }
     }
 
-    private JsonObject change(ClusterClient client, Route route, Query query, Body body) throws IOException, Refusal {
+    private byte[] change(Route route, Query query, Body body, Optional<SchemaCheck> schemas)
+            throws IOException, Refusal, InterruptedException {
         if (route.kind().equals("topics/NAME/messages")) {
             writes.require(Writes.MESSAGES);
-            return new MessageSender(client, query).send(route.name(), body, clockMs.getAsLong());
+            return asClient(client ->
+                            new MessageSender(client, query, schemas).send(route.name(), body, clockMs.getAsLong()))
+                    .toBytes();
         }
+        return asClient(client -> act(client, route, query, body)).toBytes();
+    }
+
+    private JsonObject act(ClusterClient client, Route route, Query query, Body body) throws IOException, Refusal {
         Actions actions = new Actions(client, writes);
         if (!query.flag("apply")) {
             return actions.preview(route, body);

@@ -304,8 +304,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         String query = exchange.getRequestURI().getRawQuery();
         return switch (exchange.getRequestMethod()) {
             case "GET", "HEAD" -> api(exchange).get(path, query);
-            case "POST" ->
-                api(exchange).post(path, query, Browser.body(exchange)).toBytes();
+            case "POST" -> api(exchange).post(path, query, Browser.body(exchange));
             default -> throw new Refusal(405, "only GET and POST are answered");
         };
     }

@@ -5,6 +5,7 @@ import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.HeaderParameters;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.schema.SchemaCheck;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Reply;
@@ -33,9 +34,10 @@ import java.util.OptionalLong;
  *   <li>{@code partition} to write to; if it is missing, the key decides
  *   <li>{@code tombstone} for a message without a value
  *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
- *       parameters except {@code partition} are then ignored
+ *       parameters except {@code partition} and {@code plain} are then ignored
  *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
- *       partition that it came from. The body and all other parameters are then ignored
+ *       partition that it came from. The body and all other parameters except {@code plain} are then ignored
+ *   <li>{@code plain}, with any of these, to send bytes that fit no schema to a topic that has one
  * </ul>
  */
 final class MessageSender {
@@ -44,8 +46,11 @@ final class MessageSender {
 
     private final ClusterClient client;
     private final Query query;
+    private final Optional<SchemaCheck> schemas;
 
-    MessageSender(ClusterClient client, Query query) {
+    /** @param schemas empty on a node without a registry */
+    MessageSender(ClusterClient client, Query query, Optional<SchemaCheck> schemas) {
+        this.schemas = schemas;
         this.client = client;
         this.query = query;
     }
@@ -104,6 +109,9 @@ final class MessageSender {
     private JsonObject produce(
             MetadataResponse.MetadataResponseTopic topic, int partition, BatchRecord message, long nowMs)
             throws IOException, Refusal {
+        if (schemas.isPresent() && !query.flag("plain")) {
+            schemas.get().check(topic.name(), message);
+        }
         ByteBuffer batch = new BatchBuilder()
                 .copyHeaders()
                 .append(nowMs, message.key(), message.value(), message.headers())

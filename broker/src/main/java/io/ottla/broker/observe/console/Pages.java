@@ -60,8 +60,11 @@ final class Pages {
             return putRefused(json, snapshot)
                     .putNull("traffic")
                     .putNull("folders")
-                    .putNull("errors");
+                    .putNull("errors")
+                    .putNull("steps");
         }
+        Map<Boolean, List<Traffic.Errors>> answers =
+                view.errors().stream().collect(Collectors.partitioningBy(UsualSteps::include));
         return json.put(
                         "traffic",
                         view.traffic(),
@@ -70,14 +73,16 @@ final class Pages {
                                 .put("inBytesPerS", point.inBytesPerS())
                                 .put("outBytesPerS", point.outBytesPerS()))
                 .put("folders", snapshot.folders(), Pages::folder)
-                .put(
-                        "errors",
-                        view.errors(),
-                        error -> new JsonObject()
-                                .put("api", error.api())
-                                .put("error", error.error())
-                                .put("total", error.total())
-                                .put("recent", error.recent()));
+                .put("errors", answers.get(false), Pages::errors)
+                .put("steps", answers.get(true), Pages::errors);
+    }
+
+    private static JsonObject errors(Traffic.Errors error) {
+        return new JsonObject()
+                .put("api", error.api())
+                .put("error", error.error())
+                .put("total", error.total())
+                .put("recent", error.recent());
     }
 
     private static JsonObject putRefused(JsonObject json, Snapshot snapshot) {

@@ -19,6 +19,9 @@ record TopicWrites(String name, int partitionCount, long spanMs, Map<LedPartitio
     private static final double DEVIATIONS_BY_CHANCE = 4;
     private static final double RECORDS_BY_CHANCE = 5;
 
+    /** Fewer records may be one batch of a producer without keys, or a few that were typed. */
+    private static final double RECORDS_MIN = 30;
+
     long offsets() {
         return ranges.values().stream().mapToLong(OffsetRange::size).sum();
     }
@@ -37,7 +40,7 @@ record TopicWrites(String name, int partitionCount, long spanMs, Map<LedPartitio
     }
 
     private boolean exceedsOthers(double share, double factor) {
-        if (ranges.size() < 2) {
+        if (ranges.size() < 2 || offsets() < RECORDS_MIN) {
             return false;
         }
         double own = share * offsets();

@@ -21,6 +21,15 @@ const remedy = it => (it.remedy ? h('div', { class: 'remedy' },
 const conditions = it => h('div', { class: 'conditions' }, h('h1', { class: `state ${it.level}` }, sentence(it)), remedy(it),
   it.others.map(other => [h('p', { class: `state ${other.level}` }, sentence(other)), remedy(other)]))
 
+const mostFirst = all => [...all].sort((a, b) => b.recent - a.recent || b.total - a.total)
+
+/** The answers with an error code, by request and code. */
+const answers = (all, title) => h('div', null,
+  table([['Request', one => one.api], [title, one => one.error],
+    ['In 5 s', one => whole.format(one.recent), 'number'], ['Since the start', one => whole.format(one.total), 'number']],
+  all.slice(0, ERRORS_MAX), one => `${one.api} ${one.error}`, 'None since the start'),
+  more(all.length - ERRORS_MAX, ', which are rarer'))
+
 const now = () => ({
   title: 'Now',
   path: () => 'now',
@@ -29,7 +38,7 @@ const now = () => ({
       return [conditions(it), figures(['Records in', perS(it.recordsPerS)]),
         findings(it.findings), stuck(it.stuckGroups), section('Traffic, disk and errors', refused(it))]
     }
-    const errors = it.errors.filter(error => error.total > 0).sort((a, b) => b.recent - a.recent || b.total - a.total)
+    const errors = mostFirst(it.errors)
     const left = Math.min(...it.folders.map(folder => folder.usableBytes))
     const recent = sum(errors, error => error.recent)
     return [
@@ -42,10 +51,8 @@ const now = () => ({
       h('div', { class: 'halves' },
         section('Disk', folders(it.folders)),
         section('Errors in answers to clients',
-          table([['Request', error => error.api], ['Error', error => error.error],
-            ['In 5 s', error => whole.format(error.recent), 'number'], ['Since the start', error => whole.format(error.total), 'number']],
-          errors.slice(0, ERRORS_MAX), error => `${error.api} ${error.error}`, 'None since the start'),
-          more(errors.length - ERRORS_MAX, ', which are rarer')))
+          answers(errors, 'Error'),
+          it.steps.length > 0 && h('details', null, h('summary', null, 'Usual steps of the protocol, which are no faults'), answers(mostFirst(it.steps), 'Code'))))
     ]
   }
 })

@@ -4,6 +4,15 @@
 /** The broker gives all viewers the same answer for up to this time. */
 const KEPT_MS = 5000
 
+/** Slower producers without keys stay with one partition for seconds, and fewer data may be a few of their batches. */
+const ENOUGH = { recordsPerS: 1000, sizeBytes: 100000, endOffset: 1000 }
+
+/** A hot partition has this many times the average of the others. */
+const HOT_FACTOR = 3
+
+/** The status of a message that fits no schema of its topic. */
+const NEEDS_SCHEMA = 409
+
 const placeOf = message => `${message.partition}:${message.offset}`
 const canSend = () => writes !== 'none'
 const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
@@ -11,6 +20,17 @@ const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => 
 function preview ({ value, deadLetterOf }, view) {
   if (value === null && deadLetterOf) return h('i', { class: 'quiet' }, `dead letter of ${deadLetterOf.topic} ${placeOf(deadLetterOf)}`)
   return payloadLine(value, view)
+}
+
+/** The partitions that have far more than the others, and their share: of the recent records, or else of the data. */
+function skewOf (partitions) {
+  const by = (field, what, isEnough) => {
+    const all = sum(partitions, one => one[field])
+    const hot = partitions.filter(one => isEnough(one) && one[field] * (partitions.length - 1) > HOT_FACTOR * (all - one[field]))
+    return { hot, share: `${Math.round(100 * sum(hot, one => one[field]) / all)} % of the ${what}` }
+  }
+  const recent = by('recordsPerS', 'records', one => one.recordsPerS >= ENOUGH.recordsPerS)
+  return recent.hot.length > 0 ? recent : by('sizeBytes', 'data', one => one.sizeBytes >= ENOUGH.sizeBytes && one.endOffset >= ENOUGH.endOffset)
 }
 
 /** The offsets of each partition in the bucket and on the disk. Empty if the topic is not tiered. */
@@ -58,6 +78,7 @@ class Topic {
       Object.assign(this, { id: it.id, before: [], found: null, wishes: this.wishes + 1, settingsAt: 0, complete: new Map(), notice: '' })
       if (this.wanted.partition >= it.partitionCount) this.wanted.partition = ''
     }
+    this.subjects = it.subjects ?? []
     if (areSettingsDue(this.settingsAt)) {
       const answer = await unlessForbidden(ask(`${this.address}/settings?id=${this.id}`), error => ({ error }))
       Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
@@ -118,8 +139,18 @@ class Topic {
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
     } catch (failure) {
       this.notice = reasonOf(failure, 'The broker did not answer. The message may have been stored')
+      if (failure.status === NEEDS_SCHEMA) {
+        this.refused = { query, body }
+        this.notice = [h('span', { class: 'warning' }, this.notice), ' ', button('Send as plain bytes', this.sendPlain)]
+      }
     }
     this.look(this.before)
+  }
+
+  sendPlain = () => {
+    const { refused } = this
+    this.refused = null
+    if (refused) this.post(`${refused.query}&plain`, refused.body)
   }
 
   send = event => {
@@ -158,6 +189,13 @@ class Topic {
     if (confirm(`Send this record back to ${message.deadLetterOf.topic}? All groups that read the topic get it.`)) this.post(`back=${placeOf(message)}`, '')
   }
 
+  /** Marks a key or value that is shown as it is stored, where others are decoded. Typed JSON would look like them. */
+  plainMark (message, name) {
+    const hasSchema = this.subjects.some(subject => subject.endsWith(`-${name}`)) || this.found.messages.some(other => other[name]?.schema)
+    const it = message[name]
+    return hasSchema && it !== null && !it.decoded && h('span', { class: 'mark warning' }, namesSchema(it) ? `${name} not decoded` : `${name} without schema`)
+  }
+
   showMessage (message, open = false) {
     const { Keys, Values, Headers } = this.views
     const isPart = message.moreHeaders > 0 || inView(message.key, Keys)?.cut || inView(message.value, Values)?.cut
@@ -166,6 +204,7 @@ class Topic {
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
+        this.plainMark(message, 'key'), this.plainMark(message, 'value'),
         h('span', { class: 'key foreign' }, message.key === null ? null : payloadLine(message.key, Keys)),
         h('span', { class: 'value foreign' }, preview(message, Values))),
       h('div', null, showsKey && [quiet('Key'), schemaNote(message.key), fullPayload(message.key, Keys), quiet('Value')], schemaNote(message.value)),
@@ -207,13 +246,12 @@ class Topic {
   showPartitions (it) {
     // Without traffic, the sizes show which partition gets more than its share.
     const weight = one => (it.recordsPerS > 0 ? one.recordsPerS : one.sizeBytes)
-    const all = Math.max(sum(it.partitions, weight), Number.MIN_VALUE)
     const most = Math.max(highestOf(it.partitions.map(weight)), Number.MIN_VALUE)
-    const hot = it.partitions.filter(one => it.partitions.length > 1 && weight(one) > 1.5 * all / it.partitions.length)
+    const { hot, share } = skewOf(it.partitions)
     const ailing = it.partitions.filter(one => one.leader < 0 || one.inSync.length < one.replicas.length)
     const names = hot.length > 3 ? `${hot.length} partitions` : `${hot.length === 1 ? 'Partition' : 'Partitions'} ${hot.map(one => one.partition).join(', ')}`
     return section('Partitions',
-      hot.length === 0 ? null : h('p', { class: 'warning' }, `${names}: ${Math.round(100 * sum(hot, weight) / all)} % of the ${it.recordsPerS > 0 ? 'records' : 'data'}`),
+      hot.length === 0 ? null : h('p', { class: 'warning' }, `${names}: ${share}`),
       it.partitions.length === 1 ? null : h('div', { class: it.partitions.length > 50 ? 'columns many' : 'columns' }, it.partitions.map(one => {
         const size = one.sizeBytes === null ? '' : `, ${bytes(one.sizeBytes)}`
         const text = `Partition ${one.partition}: ${perS(one.recordsPerS)}${size}`

@@ -113,8 +113,10 @@ class LoginTest {
         char open = (char) registry.idOf("orders-value", "id");
         char hidden = (char) registry.idOf("bills-value", "amount?");
         alice.post("/api/topics/orders/messages", "\0\0\0\0" + open + "id");
-        alice.post("/api/topics/orders/messages", "\0\0\0\0" + hidden + "id");
+        alice.post("/api/topics/orders/messages?plain", "\0\0\0\0" + hidden + "id");
+        var typed = alice.post("/api/topics/orders/messages", "{\"id\":1}");
 
+        assertThat(typed.statusCode()).isEqualTo(409);
         assertThat(alice.get("/api/subjects").body()).contains("orders-value").doesNotContain("bills");
         assertThat(bob.get("/api/subjects").body()).contains("bills-value").doesNotContain("orders");
         assertThat(bob.get("/api/subjects/orders-value").statusCode()).isEqualTo(403);
@@ -125,8 +127,9 @@ class LoginTest {
 
     @Test
     void aDeadLetterGivesNoRightToItsTopic() throws Exception {
-        var letter = alice.post("/api/topics/orders/messages?" + SendBackTest.headers("bills", "0", "0"), "a bill");
-        String back = "/api/topics/orders/messages?back=0:" + SendBackTest.offsetIn(letter);
+        var letter =
+                alice.post("/api/topics/orders/messages?plain&" + SendBackTest.headers("bills", "0", "0"), "a bill");
+        String back = "/api/topics/orders/messages?plain&back=0:" + SendBackTest.offsetIn(letter);
 
         assertThat(alice.post(back, "").statusCode()).isEqualTo(403);
         assertThat(admin.post(back, "").statusCode()).isEqualTo(200);
@@ -194,7 +197,7 @@ class LoginTest {
     @Test
     @Tag("long")
     void hotKeysNeedTheRightToRead() throws Exception {
-        admin.post("/api/topics/bills/messages?key=debtor", "a bill");
+        admin.post("/api/topics/bills/messages?plain&key=debtor", "a bill");
 
         assertThat(admin.get("/api/topics/bills/hot").body()).contains("debtor");
         assertThat(bob.get("/api/hot").body()).contains("bills").doesNotContain("debtor");
@@ -308,13 +311,13 @@ class LoginTest {
                 alice.post("/api/topics/bills/messages", "a bill"),
                 bob.get("/api/topics/bills/messages"),
                 bob.get("/api/topics/bills/settings"),
-                bob.post("/api/topics/bills/messages", "a bill"))) {
+                bob.post("/api/topics/bills/messages?plain", "a bill"))) {
             assertThat(answer.statusCode()).as(answer.uri() + answer.body()).isEqualTo(403);
             assertThat(answer.body()).containsIgnoringCase("topic authorization failed");
         }
         HttpResponse<String> group = alice.get("/api/groups/of-others");
         assertThat(group.statusCode()).as(group.body()).isEqualTo(403);
-        assertThat(alice.post("/api/topics/orders/messages", "an order").statusCode())
+        assertThat(alice.post("/api/topics/orders/messages?plain", "an order").statusCode())
                 .isEqualTo(200);
         assertThat(alice.get("/api/topics/orders/messages").body()).contains("an order");
     }
@@ -369,7 +372,8 @@ class LoginTest {
             ConsoleUser user = logIn(client, name, "old");
             logIn(client, name, "new");
 
-            HttpResponse<String> answer = method.equals("GET") ? user.get(path) : user.post(path, "an order");
+            HttpResponse<String> answer =
+                    method.equals("GET") ? user.get(path) : user.post(path + "?plain", "an order");
 
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(401);
             assertThat(user.get("/").statusCode()).isEqualTo(401);

@@ -66,7 +66,7 @@ class HotFinderTest {
 
     @Test
     void aFewRecordsMakeNoPartitionHot() throws InterruptedException {
-        assertThat(search(() -> cluster.write(TOPIC, 0, 3, 1, i -> "a")).isHot())
+        assertThat(search(() -> cluster.write(TOPIC, 0, 20, 1, i -> "a")).isHot())
                 .isFalse();
     }
 
