@@ -17,6 +17,7 @@ import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.ApiMessage;
@@ -84,6 +85,12 @@ final class GroupWiring implements BrokerPart {
     public void afterJoin() {
         // Otherwise, a stopping broker would wait for JoinGroup requests, which may take minutes.
         node.parts().addAwaited("The answers to waiting group members", coordinators::stop);
+    }
+
+    @Override
+    public List<Sign> signs() {
+        long stranded = coordinators.strandedKeys();
+        return stranded == 0 ? List.of() : List.of(Sign.ofBroker(Sign.Type.OFFSETS_STRANDED, stranded, ""));
     }
 
     @Override

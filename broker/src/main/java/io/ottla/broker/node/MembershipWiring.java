@@ -142,7 +142,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     }
 
     private Introduction introduction(PartitionService partitions) {
-        return new Introduction(
+        Introduction facts = new Introduction(
                         node.id(),
                         partitions.views().current().incarnationId(),
                         network.endpointsToRegister(),
@@ -151,6 +151,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
                         registered.ids(),
                         partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch())
                 .withDefaultsOf(partitions.views().current().fileConfigs());
+        return partitions.ignoresCase() ? facts.ignoringCase() : facts;
     }
 
     void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {

@@ -107,6 +107,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     public List<Sign> signs() {
         List<Sign> signs =
                 new ArrayList<>(Signs.ofDefaults(service().views().current().defaults()));
+        service().nameClashes().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.NAME_CLASH, name)));
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

@@ -48,6 +48,11 @@ public enum Accident {
     CLOCK_AHEAD_AT_START("a node starts with a clock that is a year ahead", WrongClocks::prepare, WrongClocks::atStart),
     RETENTION_TYPO("a node starts with 168 ms of retention", Slips::prepare, Slips::retentionInWrongUnit),
     RETENTION_OF_ONE("a running node gets 168 ms of retention", Slips::prepare, Slips::retentionOfOneBroker),
+    ALL_TOPICS_SCRIPT("a script adds partitions to the topic of offsets, and deletes it", Slips::scriptForAllTopics),
+    NAMES_WITHOUT_CASE(
+            "file names ignore case, and two topics differ only in it",
+            NamesWithoutCase::prepare,
+            NamesWithoutCase::meetTwin),
     WRONG_MOUNT("a rebuilt node lacks the mount of the store", WrongMount::prepareStore, WrongMount::rebuiltWithout),
     OLDEST_SEGMENT("the next leader lacks its oldest segment", nodes -> Damage.deletedSegment(nodes, 0)),
     MIDDLE_SEGMENT("the next leader lacks a segment in the middle", nodes -> Damage.deletedSegment(nodes, 1)),

@@ -5,9 +5,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.PolicyViolationException;
 
 /** Accidents by a small mistake of an operator. Each returns the longest pause of writes afterwards. */
 final class Slips {
@@ -41,6 +48,49 @@ final class Slips {
         nodes.operator().finds("default-differs", 1);
         nodes.operator().runsCommandOf("default-differs");
         return pause;
+    }
+
+    /** Returns empty if a group has lost its offset. */
+    static Optional<Duration> scriptForAllTopics(ThreeNodes nodes) throws Exception {
+        Admin admin = nodes.admin();
+        var offsets = Map.of(Numbers.PARTITIONS.getFirst(), new OffsetAndMetadata(7));
+        List<String> groups = IntStream.range(0, 20).mapToObj(i -> "group-" + i).toList();
+        for (String group : groups) {
+            nodes.patience().await("a commit", () -> {
+                admin.alterConsumerGroupOffsets(group, offsets).all().get();
+                return true;
+            });
+        }
+        String topic = "__consumer_offsets";
+        int partitions = admin.describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .get(topic)
+                .partitions()
+                .size();
+        goOnAfter(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions + 3)))
+                .all());
+        goOnAfter(admin.deleteTopics(List.of(topic)).all());
+        Optional<Duration> pause = nodes.numbers().longestTimeToWrite(CHECKS);
+        for (String group : groups) {
+            if (!admin.listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .equals(offsets)) {
+                return Optional.empty();
+            }
+        }
+        return pause;
+    }
+
+    private static void goOnAfter(Future<?> request) throws InterruptedException, ExecutionException {
+        try {
+            request.get();
+        } catch (ExecutionException failed) {
+            if (!(failed.getCause() instanceof PolicyViolationException)) {
+                throw failed;
+            }
+        }
     }
 
     /** Lets all nodes check their retention twice a second. */

@@ -36,7 +36,7 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
 /** A cluster of three processes, each a broker and a controller with a replica of every partition. Writes need two in-sync replicas. For use by one thread. */
 public final class ThreeNodes implements AutoCloseable {
     private static final List<Integer> IDS = List.of(1, 2, 3);
-    private static final long DISK_BYTES = 256 << 20;
+    static final long DISK_BYTES = 256 << 20;
     private static final Map<String, String> REPLICATED = Map.of(
             "min.insync.replicas",
             "2",
@@ -271,6 +271,11 @@ public final class ThreeNodes implements AutoCloseable {
 
     SmallDisk disk(int id) {
         return disks.get(id - 1);
+    }
+
+    /** Takes the disk of the next node, and closes it with the cluster. */
+    void add(SmallDisk disk) {
+        disks.add(disk);
     }
 
     /** Takes the firewall of the next node, and closes it with the cluster. */

@@ -45,19 +45,34 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Creates the image in {@code temporary} and mounts it. Returns empty if that is not possible. */
     public static Optional<SmallDisk> mount(Path temporary, long sizeBytes) throws IOException {
+        SmallDisk disk = unformatted(temporary, sizeBytes);
+        // With small blocks, a full disk also refuses new files. A folder's block of 1 KiB holds only a few file names,
+        // and the next name needs another block. No space is reserved for root, as tests may run as root.
+        return disk.keptIf(run("mkfs.ext4", "-q", "-b", "1024", "-m", "0", disk.image.toString()) && disk.mount());
+    }
+
+    /** Like {@link #mount}, with exFAT, whose names ignore case. It needs Debian's exfatprogs and exfat-fuse. */
+    public static Optional<SmallDisk> mountIgnoringCase(Path temporary, long sizeBytes) throws IOException {
+        SmallDisk disk = unformatted(temporary, sizeBytes);
+        String image = disk.image.toString();
+        return disk.keptIf(run("mkfs.exfat", image)
+                && run("mount", "-t", "exfat-fuse", "-o", "loop", image, disk.folder.toString()));
+    }
+
+    private static SmallDisk unformatted(Path temporary, long sizeBytes) throws IOException {
         Path image = temporary.resolve("small-disk.img");
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(sizeBytes);
         }
-        SmallDisk disk = new SmallDisk(image, Files.createDirectories(temporary.resolve("small-disk")));
-        // With small blocks, a full disk also refuses new files. A folder's block of 1 KiB holds only a few file names,
-        // and the next name needs another block. No space is reserved for root, as tests may run as root.
-        boolean made = run("mkfs.ext4", "-q", "-b", "1024", "-m", "0", image.toString());
-        if (!made || !disk.mount()) {
+        return new SmallDisk(image, Files.createDirectories(temporary.resolve("small-disk")));
+    }
+
+    private Optional<SmallDisk> keptIf(boolean isMounted) {
+        if (!isMounted) {
             return Optional.empty();
         }
-        Runtime.getRuntime().addShutdownHook(disk.unmountAtExit);
-        return Optional.of(disk);
+        Runtime.getRuntime().addShutdownHook(unmountAtExit);
+        return Optional.of(this);
     }
 
     private boolean mount() throws IOException {

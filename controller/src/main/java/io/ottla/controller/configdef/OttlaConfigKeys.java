@@ -13,6 +13,9 @@ public final class OttlaConfigKeys {
     /** The same for values. */
     public static final String VALUE_VALIDATION = "ottla.value.schema.validation";
 
+    /** Of a topic, a boolean: whether DeleteTopics and DeleteRecords are refused. */
+    public static final String DELETION_PROTECTION = "ottla.deletion.protection.enabled";
+
     /** The beginning of all keys of mirrors, of topics and of brokers. */
     public static final String OF_MIRRORS = "ottla.mirror.";
     /** Of a topic that is or was a mirror: where its records come from. See {@link TopicMirror}. */
@@ -44,6 +47,7 @@ public final class OttlaConfigKeys {
     static ConfigKey[] ofTopic() {
         return new ConfigKey[] {
             duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L),
+            key(DELETION_PROTECTION, ConfigType.BOOLEAN, false, ConfigRule.ANY),
             validation(KEY_VALIDATION),
             validation(VALUE_VALIDATION),
             key(MIRROR_SOURCE, ConfigType.STRING, "", ConfigRule.ANY),

@@ -73,6 +73,7 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
         }
         Optional<ApiError> error = validate(resource, after, before, input)
                 .or(() -> resourceIsNew ? Optional.empty() : existence(resource, input))
+                .or(() -> resourceIsNew ? Optional.empty() : StateTopics.refusalOfChange(resource, before, after))
                 .or(() -> SchemasTopic.refusalOfSettings(resource, records, input));
         if (error.isPresent()) {
             return new ConfigChange(List.of(), error);

@@ -71,7 +71,10 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
         Optional<ApiError> error = isMirror || followsSource
                 ? MirrorChanges.refusalOfGrowth(configs, followsSource).or(() -> checkCount(growth, topic))
                 : checkCount(growth, topic);
-        error = followsSource ? error : error.or(() -> SchemasTopic.refusalOfGrowth(topic));
+        error = followsSource
+                ? error
+                : error.or(() -> SchemasTopic.refusalOfGrowth(topic))
+                        .or(() -> StateTopics.refusalOfGrowth(topic.name()));
         if (error.isPresent()) {
             return error;
         }

@@ -84,8 +84,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         }
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
+        NamesWithoutCase names = new NamesWithoutCase(input.image());
         for (NewTopic topic : topics) {
-            outcomes.add(create(topic, Optional.empty(), input, allowance, records));
+            outcomes.add(create(topic, Optional.empty(), names, input, allowance, records));
         }
         return isOfCoordinators(input)
                 ? Decision.atomic(validateOnly ? List.of() : records, outcomes)
@@ -123,10 +124,12 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
     static Outcome create(
             NewTopic topic,
             Optional<RestoreTopic.Origin> origin,
+            NamesWithoutCase names,
             DecisionInput input,
             Allowance allowance,
             List<VersionedRecord> records) {
-        Optional<ApiError> badName = TopicNames.validateNew(topic.name(), input.image());
+        Optional<ApiError> badName =
+                TopicNames.validateNew(topic.name(), input.image()).or(() -> names.refusalOf(topic.name()));
         if (badName.isPresent()) {
             return new Failed(topic.name(), badName.get());
         }
@@ -163,6 +166,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
                         ? origin.get().leaderEpoch()
                         : SchemasTopic.begin(topic.name(), input.image(), records);
                 records.addAll(planned.records(topic.name(), id, leaderEpoch, configs.records(), input));
+                names.take(topic.name());
                 yield new Created(topic.name(), id, planned.partitions().size(), replicas, topic.configs());
             }
         };

@@ -1,5 +1,7 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
@@ -46,10 +48,7 @@ public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteT
         List<Outcome> outcomes = new ArrayList<>();
         Set<Uuid> deleted = new HashSet<>();
         for (Target target : topics) {
-            TopicImage topic = switch (target) {
-                case ByName byName -> input.image().topics().topic(byName.name());
-                case ById byId -> input.image().topics().topic(byId.id());
-            };
+            TopicImage topic = find(target, input.image());
             if (topic == null) {
                 outcomes.add(unknown(target));
             } else if (!deleted.add(topic.id())) {
@@ -59,6 +58,8 @@ public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteT
                         Optional.of(new ApiError(
                                 ErrorCode.INVALID_REQUEST,
                                 "The provided topic name maps to an ID that was already supplied."))));
+            } else if (isProtected(topic, input.image())) {
+                outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.of(refusalOf(topic))));
             } else if (!allowance.take(topic.partitions().size())) {
                 outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.of(THROTTLED)));
             } else {
@@ -68,6 +69,42 @@ public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteT
             }
         }
         return Decision.atomic(records, outcomes);
+    }
+
+    private static TopicImage find(Target target, ClusterImage image) {
+        return switch (target) {
+            case ByName byName -> image.topics().topic(byName.name());
+            case ById byId -> image.topics().topic(byId.id());
+        };
+    }
+
+    /** Without the setting, the coordinators' topics are protected as long as their state may be of use. */
+    private boolean isProtected(TopicImage topic, ClusterImage image) {
+        return protectionOf(topic, image)
+                .orElseGet(() -> TopicNames.isInternal(topic.name()) && leavesOrdinaryTopics(image));
+    }
+
+    private static Optional<Boolean> protectionOf(TopicImage topic, ClusterImage image) {
+        return Optional.ofNullable(image.configs().ofTopic(topic.name()).get(OttlaConfigKeys.DELETION_PROTECTION))
+                .map(text -> Boolean.valueOf(text.strip()));
+    }
+
+    private boolean leavesOrdinaryTopics(ClusterImage image) {
+        Set<Target> named = Set.copyOf(topics);
+        return image.topics().all().stream()
+                .filter(topic -> !TopicNames.isInternal(topic.name()))
+                .anyMatch(topic -> protectionOf(topic, image).orElse(false)
+                        || !(named.contains(new ByName(topic.name())) || named.contains(new ById(topic.id()))));
+    }
+
+    private static ApiError refusalOf(TopicImage topic) {
+        String reason = TopicNames.isInternal(topic.name())
+                ? " has the state of groups or transactions."
+                : " is protected from deletion.";
+        return new ApiError(
+                ErrorCode.POLICY_VIOLATION,
+                topic.name() + reason + " To delete it, first give it the setting "
+                        + OttlaConfigKeys.DELETION_PROTECTION + "=false.");
     }
 
     private static Outcome unknown(Target target) {

@@ -48,7 +48,8 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
             return new Decision.Rejected<>(Decision.TOO_MANY_RECORDS);
         }
         List<VersionedRecord> records = new ArrayList<>();
-        CreateTopics.Outcome outcome = CreateTopics.create(topic, Optional.of(origin), input, allowance, records);
+        CreateTopics.Outcome outcome = CreateTopics.create(
+                topic, Optional.of(origin), new NamesWithoutCase(input.image()), input, allowance, records);
         if (outcome instanceof CreateTopics.Created
                 && origin.nextProducerId() > input.image().nextProducerId()) {
             var skipped = new ProducerIdsRecord()

@@ -2,8 +2,9 @@ package io.ottla.controller.decide;
 
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** The rules for topic names, with Kafka's messages. */
 public final class TopicNames {
@@ -14,8 +15,13 @@ public final class TopicNames {
      */
     public static final String METADATA_LOG = "__cluster_metadata";
 
-    private static final Set<String> INTERNAL =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+    /** The topics in which coordinators store their state. */
+    public static final List<String> INTERNAL =
+            List.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+    /** The names that brokers need for their own logs, also before these exist. */
+    static final List<String> RESERVED = Stream.concat(Stream.of(METADATA_LOG, SchemasTopic.NAME), INTERNAL.stream())
+            .toList();
 
     private TopicNames() {}
 

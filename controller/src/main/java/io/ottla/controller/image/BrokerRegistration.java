@@ -44,6 +44,9 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #wantsShortSession}. It, too, exists only in registrations. */
     public static final String SHORT_SESSION_FEATURE = "ottla.short.session";
 
+    /** The feature by which a broker says that it {@link #ignoresCase}, in the same way. */
+    public static final String IGNORES_CASE_FEATURE = "ottla.ignores.case";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -163,6 +166,11 @@ public record BrokerRegistration(
     /** Tells if the broker sends two heartbeats a second, and asks to be fenced soon when they stop. */
     public boolean wantsShortSession() {
         return features.containsKey(SHORT_SESSION_FEATURE);
+    }
+
+    /** Tells if file names that differ only in case are the same in one of the broker's data folders. */
+    public boolean ignoresCase() {
+        return features.containsKey(IGNORES_CASE_FEATURE);
     }
 
     /** Tells if a replica in {@code directory} can be read and written. */

@@ -23,7 +23,7 @@ public final class FakeConfigRules implements ConfigRules {
                 return invalid("Invalid value bad for configuration " + config.getKey());
             }
             boolean isKnown = TOPIC_DEFAULTS.containsKey(config.getKey())
-                    || config.getKey().startsWith("ottla.mirror.");
+                    || config.getKey().startsWith("ottla.");
             if (resource.type() == ConfigResource.Type.TOPIC && !isKnown) {
                 return invalid("Unknown topic config name: " + config.getKey());
             }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -53,6 +54,7 @@ public final class LogDirs implements AutoCloseable {
     private final FutureReplicas futures;
     private final FolderChoice choice;
     private final LogCreation creation;
+    private final boolean ignoreCase;
 
     LogDirs(
             Disk disk,
@@ -73,6 +75,21 @@ public final class LogDirs implements AutoCloseable {
         this.online = new CopyOnWriteArrayList<>(online);
         this.choice = new FolderChoice(this.online, placement);
         this.locks = List.copyOf(locks);
+        this.ignoreCase = ignoreCase(disk, online);
+    }
+
+    private static boolean ignoreCase(Disk disk, List<LogDir> dirs) {
+        for (LogDir dir : dirs) {
+            try {
+                if (disk.exists(dir.path().resolve(MetaProperties.FILE_NAME.toUpperCase(Locale.ROOT)))) {
+                    return true;
+                }
+            } catch (IOException unreadable) {
+                // The folder goes offline at its first use.
+                LOG.debug("Could not find out if file names ignore case in {}", dir, unreadable);
+            }
+        }
+        return false;
     }
 
     /**
@@ -235,6 +252,16 @@ public final class LogDirs implements AutoCloseable {
     /** The folder that holds the partition. */
     public Optional<LogDir> dirOf(TopicPartition partition) {
         return placement.dirOf(partition);
+    }
+
+    /** True if file names that differ only in case are the same in any of the folders. Any thread may call this. */
+    public boolean ignoreCase() {
+        return ignoreCase;
+    }
+
+    /** Another log that has the folder of this partition, or would have it after a move between data folders. */
+    public Optional<TopicPartition> holderOfFolder(TopicPartition partition) {
+        return ignoreCase ? placement.otherSpellingOf(partition) : Optional.empty();
     }
 
     public List<TopicPartition> partitionsIn(LogDir dir) {

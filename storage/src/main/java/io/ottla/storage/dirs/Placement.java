@@ -46,6 +46,18 @@ final class Placement {
         return Optional.ofNullable(logs.get(partition)).map(PlacedLog::dir);
     }
 
+    /** The log whose topic differs from this partition's only in case. Takes time for each log. */
+    Optional<TopicPartition> otherSpellingOf(TopicPartition partition) {
+        for (TopicPartition other : logs.keySet()) {
+            if (other.partition() == partition.partition()
+                    && other.topic().equalsIgnoreCase(partition.topic())
+                    && !other.equals(partition)) {
+                return Optional.of(other);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Registers a partition in a folder, or moves it there; returns the folder that it was in before. */
     Optional<LogDir> put(TopicPartition partition, LogDir dir) {
         PlacedLog known = logs.get(partition);

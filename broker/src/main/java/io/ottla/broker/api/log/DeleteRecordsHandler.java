@@ -70,6 +70,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         }
         // An empty cleanup.policy allows the request: nothing else deletes the topic's records then.
         if (partition.settings().log().cleanup() == CleanupPolicy.COMPACT
+                || partition.settings().isProtected()
                 || partition.settings().isReadOnly()
                 || partition.name().topic().equals(SchemasTopic.NAME)) {
             return DeletedRecords.failed(ErrorCode.POLICY_VIOLATION);

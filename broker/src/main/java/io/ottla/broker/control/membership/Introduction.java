@@ -46,6 +46,11 @@ public record Introduction(
         return with(DefaultsFeature.nameFor(file));
     }
 
+    /** The same facts, and that file names ignore case. */
+    public Introduction ignoringCase() {
+        return with(BrokerRegistration.IGNORES_CASE_FEATURE);
+    }
+
     private Introduction with(String feature) {
         SortedMap<String, FeatureRange> more = new TreeMap<>(features);
         more.put(feature, new FeatureRange((short) 0, (short) 1));

@@ -52,6 +52,7 @@ import io.ottla.wire.message.TxnOffsetCommitRequest;
 import io.ottla.wire.record.group.OffsetCommitKey;
 import io.ottla.wire.record.group.OffsetCommitValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -414,6 +415,11 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     @Override
     public Map<MetricName, Long> census() {
         return GroupCensus.of(groups, offsets);
+    }
+
+    @Override
+    public Collection<String> lastingKeys() {
+        return offsets.groupIds();
     }
 
     /** The offsets, for tests. */

@@ -180,6 +180,16 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         return stage == CoordinatorStage.ACTIVE ? machine.census() : Map.of();
     }
 
+    /** The number of keys that belong to other partitions, since the topic has grown to {@code partitions}. */
+    long strandedKeys(int partitions) {
+        return stage != CoordinatorStage.ACTIVE
+                ? 0
+                : machine.lastingKeys().stream()
+                        .filter(key -> KeyPlacement.partitionOf(key, partitions)
+                                != partition.name().partition())
+                        .count();
+    }
+
     // Commands.
 
     void submit(C command, CoordinatorReply<R> reply) {

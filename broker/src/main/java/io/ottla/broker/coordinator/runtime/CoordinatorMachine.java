@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.storage.budget.Account;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -57,5 +58,10 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
     /** The current counts for metrics. The caller adds a prefix to their names. Called every 30 seconds. */
     default Map<MetricName, Long> census() {
         return Map.of();
+    }
+
+    /** The keys whose clients would miss their state if they were sent to another partition. */
+    default Collection<String> lastingKeys() {
+        return List.of();
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 
 /**
  * The coordinators of one kind on one shard. For example, each partition of {@code __consumer_offsets} that this broker
@@ -31,6 +32,7 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
     private final Map<TopicPartition, Coordinator<C, E, R>> coordinators = new TreeMap<>();
     private Optional<ClusterImage> latestImage = Optional.empty();
     private boolean stopped;
+    private volatile long strandedKeys;
 
     CoordinatorTable(CoordinatorKind<C, E, R> kind, PartitionTable table, CoordinatorMetrics metrics) {
         this.kind = kind;
@@ -38,18 +40,30 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
         this.metrics = metrics;
     }
 
-    /** Collects the coordinators' counts for metrics every 30 seconds, until the table is stopped. */
-    void beginCensus(ShardTurn turn) {
+    /**
+     * Collects the coordinators' counts every 30 seconds, until the table is stopped.
+     *
+     * @param partitions tells the present number of the topic's partitions
+     */
+    void beginCensus(IntSupplier partitions, ShardTurn turn) {
         turn.timers().at(turn.nowMs() + CENSUS_INTERVAL_MS, nowMs -> {
             Map<MetricName, Long> counts = new HashMap<>();
             for (Coordinator<C, E, R> coordinator : coordinators.values()) {
                 coordinator.census().forEach((name, count) -> counts.merge(name, count, Long::sum));
             }
             metrics.found(table.shard().index(), counts);
+            strandedKeys = coordinators.values().stream()
+                    .mapToLong(coordinator -> coordinator.strandedKeys(partitions.getAsInt()))
+                    .sum();
             if (!stopped) {
-                beginCensus(turn);
+                beginCensus(partitions, turn);
             }
         });
+    }
+
+    /** As of the last census. Any thread may call this. */
+    long strandedKeys() {
+        return strandedKeys;
     }
 
     /** The coordinator of a partition, loading or loaded; null while this broker does not lead the partition. */

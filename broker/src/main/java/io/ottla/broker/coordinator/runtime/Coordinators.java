@@ -46,7 +46,7 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
             CoordinatorTable<C, E, R> table =
                     new CoordinatorTable<>(kind, service.partitions().tableOf(shard), metrics);
             tables.add(table);
-            shard.sendEvenIfFull(table::beginCensus);
+            shard.sendEvenIfFull(turn -> table.beginCensus(this::partitionCount, turn));
         }
     }
 
@@ -68,6 +68,11 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
     /** The partition of the internal topic that stores the state for {@code key}. */
     public int partitionOf(String key) {
         return KeyPlacement.partitionOf(key, partitionCount());
+    }
+
+    /** The number of keys whose state lies in a partition that their requests no longer reach. */
+    public long strandedKeys() {
+        return tables.stream().mapToLong(CoordinatorTable::strandedKeys).sum();
     }
 
     private int partitionCount() {

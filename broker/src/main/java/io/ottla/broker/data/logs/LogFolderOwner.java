@@ -58,6 +58,7 @@ final class LogFolderOwner {
     private final Map<TopicPartition, Integer> deleting = new HashMap<>();
 
     private final Map<TopicPartition, Runnable> openAfterDeletion = new HashMap<>();
+    private final SharedFolders sharedFolders;
     private final StartupRecovery recovery;
     private final Set<Path> unclosedDirs = new HashSet<>();
     /** The missing logs that may be in an offline data folder. Empty except during {@link #openAtStart}. */
@@ -80,6 +81,7 @@ final class LogFolderOwner {
         this.recoverers = threads.recoverers();
         this.ledgers = ledgers;
         this.status = new FolderStatus(dirs, views, partitions, ledgers, offlineDirs, deleting.keySet());
+        this.sharedFolders = new SharedFolders(dirs, deleting::containsKey);
         this.checkpoints = new CheckpointWriter(dirs, keeper, status::failed);
         this.recovery = new StartupRecovery(dirs, views, partitions, threads, ledgers, new StartupRecovery.Owner() {
             @Override
@@ -115,6 +117,10 @@ final class LogFolderOwner {
 
     CheckpointWriter checkpoints() {
         return checkpoints;
+    }
+
+    SharedFolders sharedFolders() {
+        return sharedFolders;
     }
 
     UrgentTasks urgent() {
@@ -245,6 +251,15 @@ final class LogFolderOwner {
             status.reportFailed(topicId, name.partition());
             return;
         }
+        if (!sharedFolders.postpones(name, () -> openIfStillThere(name, topicId))) {
+            create(name, topicId, settings, view);
+        } else if (sharedFolders.isBlocked(name)) {
+            status.openingFailed(name);
+            status.report(status.replicaDirs().notCreated(views.current(), new ReplicaId(topicId, name.partition())));
+        }
+    }
+
+    private void create(TopicPartition name, Uuid topicId, TopicSettings settings, ClusterView view) {
         while (!dirs.online().isEmpty()) {
             try {
                 RecoveredLog log = dirs.create(
@@ -323,6 +338,7 @@ final class LogFolderOwner {
             return;
         }
         deleting.remove(name);
+        sharedFolders.deleted(name);
         Runnable open = openAfterDeletion.remove(name);
         if (open != null) {
             open.run();

@@ -74,6 +74,16 @@ public final class PartitionService {
         return store.cordonedDirs();
     }
 
+    /** True if file names that differ only in case are the same in a data folder. */
+    public boolean ignoresCase() {
+        return store.logs().dirs().ignoreCase();
+    }
+
+    /** The replicas without a log, because their topic's name differs from another's only in case. */
+    public List<TopicPartition> nameClashes() {
+        return store.logs().sharedFolders().blocked();
+    }
+
     /** Registers the metrics of compaction. */
     public void register(Metrics metrics) {
         List<Path> dirs =

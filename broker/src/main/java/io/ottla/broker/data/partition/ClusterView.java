@@ -2,6 +2,8 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.SharedDefaults;
+import io.ottla.controller.decide.StateTopics;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -52,7 +54,7 @@ public record ClusterView(
                 fileConfigs,
                 image,
                 SharedDefaults.SAME,
-                HashTreePMap.empty(),
+                ofInternalTopics(image, fileConfigs, SharedDefaults.SAME),
                 TopicSettings.of(fileConfigs.topicValues(Map.of())),
                 with(producers, fileConfigs));
     }
@@ -104,7 +106,7 @@ public record ClusterView(
     }
 
     private ClusterView recomputed(ClusterImage changed, BrokerConfigs configs, SharedDefaults shared) {
-        PMap<String, TopicSettings> settings = HashTreePMap.empty();
+        PMap<String, TopicSettings> settings = ofInternalTopics(changed, configs, shared);
         for (ConfigResource resource : changed.configs().byResource().keySet()) {
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 settings = with(settings, resource.name(), changed, configs, shared);
@@ -176,6 +178,16 @@ public record ClusterView(
                 .withDynamicOfThis(changed.configs().ofBroker(nodeId));
     }
 
+    /** These topics have their own settings even if the image has none for them. */
+    private static PMap<String, TopicSettings> ofInternalTopics(
+            ClusterImage image, BrokerConfigs configs, SharedDefaults shared) {
+        PMap<String, TopicSettings> settings = HashTreePMap.empty();
+        for (String topic : TopicNames.INTERNAL) {
+            settings = with(settings, topic, image, configs, shared);
+        }
+        return settings;
+    }
+
     private static PMap<String, TopicSettings> with(
             PMap<String, TopicSettings> settings,
             String topic,
@@ -183,6 +195,9 @@ public record ClusterView(
             BrokerConfigs configs,
             SharedDefaults shared) {
         Map<String, String> overrides = image.configs().ofTopic(topic);
+        if (InternalTopics.contains(topic)) {
+            overrides = StateTopics.inForce(topic, overrides);
+        }
         if (overrides.containsKey(TIERED) && !InternalTopics.mayBeTiered(topic)) {
             overrides = HashTreePMap.from(overrides).minus(TIERED);
         }

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param batches the rules for batches that clients send
  * @param minInSyncReplicas {@code min.insync.replicas}
  * @param acceptsLoss {@code unclean.leader.election.enable}
+ * @param isProtected {@code ottla.deletion.protection.enabled}
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
  * @param throttledLeaders {@code leader.replication.throttled.replicas}: each is {@code partition:broker} or {@code *}
  * @param schemas empty for a topic that takes records without schemas
@@ -34,6 +35,7 @@ public record TopicSettings(
         BatchRules batches,
         int minInSyncReplicas,
         boolean acceptsLoss,
+        boolean isProtected,
         long deliveryDelayMs,
         Set<String> throttledLeaders,
         Optional<SchemaRules> schemas,
@@ -60,6 +62,7 @@ public record TopicSettings(
                 batches(values),
                 values.intValue("min.insync.replicas"),
                 values.booleanValue("unclean.leader.election.enable"),
+                values.booleanValue(OttlaConfigKeys.DELETION_PROTECTION),
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
                 Set.copyOf(values.list("leader.replication.throttled.replicas")),
                 OttlaConfigKeys.validates(values) ? Optional.of(SchemaRules.of(values)) : Optional.empty(),

@@ -11,6 +11,7 @@ public enum Kind {
     WRITES_REFUSED(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
     DISK_HANGS(Level.BAD, "docs/recovery.md#a-disk-that-hangs"),
     FOLDER_OFFLINE(Level.BAD, "docs/recovery.md#a-log-directory-is-offline"),
+    NAME_CLASH(Level.BAD, "docs/recovery.md#two-topics-differ-only-in-case"),
     BROKER_DOWN(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
     BROKER_SILENT(Level.BAD, "docs/recovery.md#a-broker-is-out-of-reach"),
     DISK_FULL(Level.BAD, "docs/recovery.md#a-full-disk"),
@@ -47,6 +48,7 @@ public enum Kind {
     UNCLEAN_ELECTIONS(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
 
     TRANSACTION_ABORTED(Level.NOTE, "docs/recovery.md#a-transaction-hangs"),
+    OFFSETS_STRANDED(Level.NOTE, "docs/recovery.md#the-topic-of-offsets-has-grown"),
     MIRROR(Level.NOTE, "docs/mirrors.md#watch-it"),
     MOVES(Level.NOTE, "docs/cluster.md#rebalance-partitions"),
     MIN_INSYNC_LOW(Level.NOTE, "docs/cluster.md#replication-and-failover"),

@@ -101,6 +101,7 @@ final class ClusterFaults {
         add(2, () -> cluster.operator().activeController().ifPresent(node -> isolate(List.of(-node.id))));
         if (severity == Severity.DESTRUCTIVE) {
             add(1, this::createAgain);
+            add(1, new CarelessRequests(cluster)::sendAny);
         }
         onPartition(2, elections::elect);
         onPartition(2, elections::electForAMoment);

@@ -56,7 +56,9 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         /** Clients also write transactions and commit offsets. */
         COORDINATORS(4),
         /** Compaction or retention keeps one topic short. */
-        SHORT_TOPIC(3);
+        SHORT_TOPIC(3),
+        /** The file names of node 1 ignore case. */
+        NO_CASE(4);
 
         private final int oneIn;
 
@@ -96,6 +98,10 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
 
     boolean passesForKafka(int id) {
         return has(Trait.KAFKA_PEER) && id == 1;
+    }
+
+    boolean ignoresCase(int id) {
+        return has(Trait.NO_CASE) && id == 1;
     }
 
     List<Path> logDirs() {

@@ -9,6 +9,7 @@ import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.DeleteTopics;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.UnregisterBroker;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
@@ -73,6 +74,10 @@ record Operator(SimulatedCluster cluster) {
         Map<String, String> configs = new TreeMap<>(CONFIGS);
         if (name.equals(KeyedWriter.TOPIC)) {
             configs.putAll(cluster.anyOf(KeyedWriter.CONFIGS));
+        }
+        if (TopicNames.isInternal(name)) {
+            // The checks expect each batch to stay.
+            configs.put("cleanup.policy", "");
         }
         submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, configs)), false));
     }

@@ -4,6 +4,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -41,8 +42,20 @@ final class SimulatedHost {
         this.clock = new HostClock(cluster.network());
         this.brokerPort = new SimulatedPort(id);
         this.quorumPort = new SimulatedPort(-id);
-        this.disk = SimulatedBroker.emptyDisk(cluster.random().nextLong());
+        long seed = cluster.random().nextLong();
+        this.disk = cluster.plan().ignoresCase(id) ? diskWithoutCase(seed) : SimulatedBroker.emptyDisk(seed);
         format();
+    }
+
+    private static SimulatedDisk diskWithoutCase(long seed) {
+        SimulatedDisk disk = SimulatedDisk.ignoringCase(seed);
+        try {
+            disk.createFolders(Path.of("/data"));
+            disk.forceDirectory(Path.of("/"));
+        } catch (IOException refused) {
+            throw new UncheckedIOException(refused);
+        }
+        return disk;
     }
 
     /** Runs the command that has founded the cluster. It leaves out folders that are formatted. */

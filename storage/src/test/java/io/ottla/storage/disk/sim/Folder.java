@@ -1,6 +1,7 @@
 package io.ottla.storage.disk.sim;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,14 @@ final class Folder {
         }
     }
 
-    Folder() {
-        this(new TreeMap<>());
+    /** @param order equates the names that lead to the same file */
+    Folder(Comparator<? super String> order) {
+        this(new TreeMap<>(order));
+    }
+
+    /** A new folder with the same rules for names. */
+    Folder emptyLikeThis() {
+        return new Folder(names.comparator());
     }
 
     private Folder(SortedMap<String, Object> names) {
@@ -77,7 +84,7 @@ final class Folder {
      * @param copies the copies made so far. A file with several names must be copied only once
      */
     private Folder copy(IdentityHashMap<Object, Object> copies) {
-        Folder copy = new Folder();
+        Folder copy = emptyLikeThis();
         names.forEach((name, node) -> copy.names.put(name, copyOf(node, copies)));
         durable.forEach((name, node) -> copy.durable.put(name, copyOf(node, copies)));
         for (List<Change> step : pending) {
@@ -102,7 +109,7 @@ final class Folder {
         SortedMap<String, Object> remaining = new TreeMap<>(durable);
         int written = random.nextInt(pending.size() + 1);
         pending.subList(0, written).forEach(step -> step.forEach(change -> change.applyTo(remaining)));
-        SortedMap<String, Object> survivors = new TreeMap<>();
+        SortedMap<String, Object> survivors = new TreeMap<>(names.comparator());
         remaining.forEach((name, node) -> survivors.put(
                 name,
                 switch (node) {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,12 @@ public final class SimulatedDisk implements Disk {
 
     /** Creates an empty disk. */
     public SimulatedDisk(long seed) {
-        this(seed, new Folder());
+        this(seed, new Folder(Comparator.naturalOrder()));
+    }
+
+    /** An empty disk on which names that differ only in case are the same, as on Windows and macOS. */
+    public static SimulatedDisk ignoringCase(long seed) {
+        return new SimulatedDisk(seed, new Folder(String.CASE_INSENSITIVE_ORDER));
     }
 
     private SimulatedDisk(long seed, Folder root) {
@@ -316,7 +322,7 @@ public final class SimulatedDisk implements Disk {
             if (parent.find(name).isEmpty()) {
                 checkWritable("create", folder);
                 checkRoomFor(name, folder);
-                begin(Operation.CREATE, folder, () -> parent.put(name, new Folder()));
+                begin(Operation.CREATE, folder, () -> parent.put(name, parent.emptyLikeThis()));
             }
             at = (Folder) parent.find(name).orElseThrow();
         }

@@ -36,6 +36,8 @@ record SignRules(int brokerId, Sign sign) {
             case MEMORY -> memory();
             case CLOCK -> clock();
             case DEFAULT_DIFFERS -> otherDefault();
+            case NAME_CLASH -> nameClash();
+            case OFFSETS_STRANDED -> strandedOffsets();
             case TRANSACTION_HANGS -> hangingTransaction();
             case TRANSACTION_ABORTED -> abortedTransaction();
             case TIER_GAP -> gap();
@@ -136,6 +138,21 @@ record SignRules(int brokerId, Sign sign) {
                         "--delete-config",
                         key,
                         CONNECTION);
+    }
+
+    private Finding nameClash() {
+        return of(Kind.NAME_CLASH, "Broker " + brokerId + " cannot store " + partitions())
+                .because("Its file system ignores case, and has a topic whose name differs only in case.")
+                .remedy("Delete one of the two topics, or move its replicas to other brokers. No restart is needed.");
+    }
+
+    private Finding strandedOffsets() {
+        return of(
+                        Kind.OFFSETS_STRANDED,
+                        "Old offsets of " + some(sign.amount(), "group") + " lie unused on " + broker())
+                .because("__consumer_offsets has got more partitions, so these groups have begun without offsets.")
+                .remedy(
+                        "Check if they have skipped or repeated records. The manual shows how to read the old offsets.");
     }
 
     private Finding hangingTransaction() {

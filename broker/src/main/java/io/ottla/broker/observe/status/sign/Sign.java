@@ -42,6 +42,10 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         CLOCK,
         /** The detail describes a default for topics, and begins with its key. The amount is 1 if it is dynamic. */
         DEFAULT_DIFFERS,
+        /** The replica has no log, since file names ignore case and another topic has its folder. */
+        NAME_CLASH,
+        /** Counts the groups whose offsets lie in a partition of their topic that is no longer theirs. */
+        OFFSETS_STRANDED,
         /** The amount is the id of the other broker. The detail has its address, and what to check. */
         UNREACHED,
         /** The detail is its first offset. */
