@@ -41,8 +41,12 @@ final class CopiedBatches {
     private long emptyMs = Long.MIN_VALUE / 2;
 
     private long missedOffsets;
+    private long skippedOffsets;
+    private long newestTimestampMs;
 
-    CopiedBatches(Partition partition, Lag lag) {
+    /** @param lastTimestampMs that of the log's last records, or -1 */
+    CopiedBatches(Partition partition, Lag lag, long lastTimestampMs) {
+        this.newestTimestampMs = lastTimestampMs;
         this.partition = partition;
         this.lag = lag;
         this.isFresh = partition.log().logEndOffset() == 0;
@@ -50,6 +54,22 @@ final class CopiedBatches {
 
     long missedOffsets() {
         return missedOffsets;
+    }
+
+    /** The offsets that were filled at the source's end. */
+    long skippedOffsets() {
+        return skippedOffsets;
+    }
+
+    long newestTimestampMs() {
+        return newestTimestampMs;
+    }
+
+    /** Counts the gap that an earlier leader has closed, if the log still ends with its filler. */
+    void recallGap(RecordBatch last, long sourceStart) {
+        if (last.recordCount() == 0 && last.maxTimestamp() == RecordBatch.NO_TIMESTAMP) {
+            skippedOffsets = Math.max(skippedOffsets, last.nextOffset() - Math.max(last.baseOffset(), sourceStart));
+        }
     }
 
     boolean compacts() {
@@ -149,7 +169,7 @@ final class CopiedBatches {
         if (batch.baseOffset() < end()) {
             return compareRecords(batch).or(() -> stage(RebuiltBatches.from(end(), batch), sourceStart, nowMs));
         }
-        if (isFresh || partition.log().logStartOffset() == end()) {
+        if (isEmpty()) {
             emptyMs = nowMs;
         }
         Optional<Setback> setback = skipTo(Math.min(sourceStart, batch.baseOffset()), nowMs);
@@ -158,16 +178,23 @@ final class CopiedBatches {
             setback = compacts() ? refusalOfGap(nowMs) : fill(batch.baseOffset(), nowMs);
         }
         isFresh &= setback.isPresent();
-        return setback.or(() -> append(batch.bytes(), batch.isControl(), nowMs));
+        setback = setback.or(() -> append(batch.bytes(), batch.isControl(), nowMs));
+        newestTimestampMs = setback.isEmpty() ? Math.max(newestTimestampMs, batch.maxTimestamp()) : newestTimestampMs;
+        return setback;
+    }
+
+    private boolean isEmpty() {
+        return isFresh || partition.log().logStartOffset() == end();
     }
 
     /**
      * Refuses to pass offsets that compaction has emptied, if they may have held the tombstone or the marker for a record
      * of the mirror. Those stay for {@code delete.retention.ms}. Half of it counts, which leaves room for clocks that differ.
      */
-    private Optional<Setback> refusalOfGap(long nowMs) {
+    Optional<Setback> refusalOfGap(long nowMs) {
         long patienceMs = partition.settings().log().compaction().deleteRetentionMs() / 2;
-        boolean isRecent = emptyMs == nowMs
+        boolean isRecent = isEmpty()
+                || emptyMs == nowMs
                 || Math.abs(nowMs - emptyMs) < patienceMs
                 || Math.abs(nowMs - lag.completeMs()) < patienceMs
                 || Math.abs(nowMs - partition.log().search().lastTimestamp()) < patienceMs;
@@ -178,7 +205,17 @@ final class CopiedBatches {
 
     /** Moves the log's end past compacted offsets at the source's end. */
     Optional<Setback> closeGap(long sourceEnd, long nowMs) {
-        return refusalOfGap(nowMs).or(() -> fill(sourceEnd, nowMs));
+        long before = end();
+        Optional<Setback> setback = fill(sourceEnd, nowMs);
+        if (end() > before) {
+            skippedOffsets += end() - before;
+            LOG.warn(
+                    "{} skips the offsets {} to {}: the source sends no records for them",
+                    partition,
+                    before,
+                    end() - 1);
+        }
+        return setback;
     }
 
     /** Moves the log's end past offsets that the source has deleted. The mirror's earlier records are deleted next. */

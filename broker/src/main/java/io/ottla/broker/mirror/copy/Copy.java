@@ -31,7 +31,6 @@ final class Copy {
     /** With more bytes uncommitted, the copying waits for the mirror's own followers. */
     private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
 
-    private static final int BARREN_ANSWERS_MIN = 3;
     private static final long NONE = -1;
 
     private enum Step {
@@ -51,6 +50,7 @@ final class Copy {
     private final long lastTimestampMs;
     private final Lag lag;
     private final CopiedBatches batches;
+    private final EndGap gap = new EndGap();
     private Step step = Step.LOCATE;
     private String stopped;
     private String fault = "";
@@ -68,7 +68,6 @@ final class Copy {
 
     private long outOfRangeOffset = NONE;
     private long doubtedMs = NONE;
-    private int barrenAnswers;
     private long awaitedOffset;
     private long uncommittedBytes;
 
@@ -82,7 +81,7 @@ final class Copy {
         this.begunMs = nowMs;
         this.lastTimestampMs = lastTimestampMs <= nowMs ? lastTimestampMs : NONE;
         this.lag = new Lag(Math.max(source.createdMs(), this.lastTimestampMs));
-        this.batches = new CopiedBatches(partition, lag);
+        this.batches = new CopiedBatches(partition, lag, lastTimestampMs);
     }
 
     private static String stopIn(TopicMirror mirror, Partition partition) {
@@ -112,7 +111,7 @@ final class Copy {
     int fail(String reason) {
         step = Step.LOCATE;
         fault = reason;
-        barrenAnswers = 0;
+        gap.forget();
         return ++failures;
     }
 
@@ -140,6 +139,7 @@ final class Copy {
                 || (own.isEmpty() && partition.log().health().isDamaged())) {
             return Setback.fault(CopiedBatches.UNREADABLE_END);
         }
+        own.ifPresent(batch -> batches.recallGap(batch, startOffset));
         last = own.filter(batch -> batch.recordCount() > 0 && batch.lastOffset() >= startOffset)
                 .orElse(null);
         step = last == null ? Step.COPY : Step.CHECK;
@@ -148,7 +148,7 @@ final class Copy {
 
     /** The offset to fetch. */
     long position() {
-        return step == Step.CHECK ? last.lastOffset() : Math.max(partition.log().stagedEndOffset(), sourceStart);
+        return step == Step.CHECK ? last.lastOffset() : firstLackedOffset();
     }
 
     /** Takes the source's answer for {@link #position}. */
@@ -158,8 +158,10 @@ final class Copy {
             outOfRangeOffset = error == ErrorCode.OFFSET_OUT_OF_RANGE ? position() : NONE;
             return Setback.fault("the source answers " + error);
         }
+        if (records.hasRemaining() || sourceEnd != answer.highWatermark()) {
+            gap.forget();
+        }
         sourceEnd = answer.highWatermark();
-        barrenAnswers = records.hasRemaining() ? 0 : barrenAnswers;
         uncommittedBytes += records.remaining();
         if (step == Step.CHECK && !records.hasRemaining()) {
             fault = sourceEnd <= last.lastOffset() ? "the source has not committed the mirror's last records" : fault;
@@ -189,19 +191,49 @@ final class Copy {
         return setback;
     }
 
-    /**
-     * Notes an answer that had room for this partition's records, and has none. Before Kafka 4.0, compaction may remove
-     * the last batch of a log. The mirror would then never reach its source's end.
-     */
-    boolean seemsToEndInGap() {
-        boolean lacksRecords = step != Step.LOCATE && position() < sourceEnd && batches.compacts();
-        barrenAnswers = lacksRecords ? barrenAnswers + 1 : 0;
-        return barrenAnswers >= BARREN_ANSWERS_MIN;
+    /** True if an answer without records may mean that the source's log ends in a {@linkplain EndGap gap}. */
+    boolean mayEndInGap() {
+        return step != Step.LOCATE && position() < sourceEnd && batches.compacts();
     }
 
-    Optional<Setback> closeGap(long nowMs) {
+    /** Notes an answer that had room for this partition's records, and has none. Returns true if a probe is due. */
+    boolean noteEmptyAnswer(long nowMs) {
+        return gap.noteEmptyAnswer(nowMs);
+    }
+
+    /** The mirror has no record with this timestamp or a later one. */
+    long probedTimestampMs() {
+        return batches.newestTimestampMs() + 1;
+    }
+
+    /**
+     * Takes the source's first offset for {@link #probedTimestampMs}, or -1. A filler cannot be taken back, so only a
+     * promotion closes a gap. Until then, records that come late are still copied.
+     */
+    Optional<Setback> probed(long foundOffset, long nowMs) {
+        if (foundOffset >= firstLackedOffset()) {
+            gap.noteRecordAt(foundOffset);
+            return Optional.empty();
+        }
+        Optional<Setback> refusal = gap.isCompacted() ? Optional.empty() : batches.refusalOfGap(gap.seenMs());
+        if (refusal.isPresent()) {
+            return refusal;
+        }
         step = Step.COPY;
-        return noting(batches.skipTo(sourceStart, nowMs).or(() -> batches.closeGap(sourceEnd, nowMs)));
+        gap.noteNoRecord();
+        boolean isPromoting = partition
+                .settings()
+                .mirror()
+                .filter(mirror -> mirror.state() == TopicMirror.State.PROMOTING)
+                .isPresent();
+        return noting(
+                isPromoting
+                        ? batches.skipTo(sourceStart, nowMs).or(() -> batches.closeGap(sourceEnd, nowMs))
+                        : Optional.empty());
+    }
+
+    private long firstLackedOffset() {
+        return Math.max(partition.log().stagedEndOffset(), sourceStart);
     }
 
     /** True while the mirror's disk or followers are too far behind for more records. */
@@ -225,8 +257,10 @@ final class Copy {
     /** @param seenMs the time of day at which the last answered request was sent, if that was about this partition */
     PartitionReport report(OptionalLong seenMs, long nowMs) {
         boolean isChecked = step == Step.COPY && failures == 0 && sourceEnd != NONE;
+        long gapOffsets = gap.isCompacted() ? Math.max(0, sourceEnd - firstLackedOffset()) : 0;
         if (isChecked && seenMs.isPresent()) {
-            lag.see(sourceEnd, seenMs.getAsLong(), partition.highWatermark());
+            long awaitedEnd = gap.isCompacted() ? partition.log().stagedEndOffset() : sourceEnd;
+            lag.see(awaitedEnd, seenMs.getAsLong(), partition.highWatermark());
         }
         long lagMs = Math.max(0, nowMs - lag.completeMs());
         long ageMs = Math.abs(nowMs - begunMs);
@@ -240,7 +274,14 @@ final class Copy {
                 lastTimestampMs,
                 partition.log().producers().inTransaction().size(),
                 batches.missedOffsets(),
+                batches.skippedOffsets() + gapOffsets,
                 stopped,
-                fault.isEmpty() && uncommittedBytes > UNCOMMITTED_BYTES_MAX ? "it waits for its own replicas" : fault);
+                fault.isEmpty() ? causeOfWait() : fault);
+    }
+
+    private String causeOfWait() {
+        return uncommittedBytes > UNCOMMITTED_BYTES_MAX
+                ? "it waits for its own replicas"
+                : gap.fault().orElse("");
     }
 }

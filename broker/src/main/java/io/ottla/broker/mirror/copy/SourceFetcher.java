@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 
 /** Fetches the partitions of one shard that one broker of the source leads. Has one request open at a time. Owned by the shard. */
 final class SourceFetcher {
@@ -42,6 +44,7 @@ final class SourceFetcher {
     private final SourceSession session = new SourceSession();
     private final Set<Copy> members = new LinkedHashSet<>();
     private final Set<Copy> toLocate = new LinkedHashSet<>();
+    private final Set<Copy> toProbe = new LinkedHashSet<>();
     private final Set<Copy> waiting = new LinkedHashSet<>();
 
     /** The partitions of the last answer, until their records are written. */
@@ -72,6 +75,7 @@ final class SourceFetcher {
         copy.fetcher = null;
         members.remove(copy);
         toLocate.remove(copy);
+        toProbe.remove(copy);
         waiting.remove(copy);
         session.exclude(copy);
     }
@@ -99,7 +103,9 @@ final class SourceFetcher {
             return;
         }
         if (!toLocate.isEmpty()) {
-            locate(List.copyOf(toLocate));
+            listOffsets(toLocate, copy -> PartitionReads.EARLIEST, this::located);
+        } else if (!toProbe.isEmpty()) {
+            listOffsets(toProbe, Copy::probedTimestampMs, this::probed);
         } else if (!session.isEmpty()) {
             isBusy = true;
             long sentMs = turn.nowMs();
@@ -132,21 +138,29 @@ final class SourceFetcher {
         }
     }
 
-    private void locate(List<Copy> copies) {
+    /**
+     * Asks for the first offset of each partition at a timestamp.
+     *
+     * @param due the partitions. One that leaves this set meanwhile gets no reply
+     * @param then gets null if the answer lacks the partition
+     */
+    private void listOffsets(Set<Copy> due, ToLongFunction<Copy> timestamp, BiConsumer<Copy, Reply<Long>> then) {
         isBusy = true;
-        Map<TopicPartition, Integer> epochs = new TreeMap<>();
-        copies.forEach(copy -> epochs.put(copy.name(), copy.sourceEpoch));
-        ListOffsetsRequest request = PartitionReads.request(epochs, PartitionReads.EARLIEST);
+        Map<TopicPartition, Copy> asked = new TreeMap<>();
+        due.forEach(copy -> asked.put(copy.name(), copy));
+        ListOffsetsRequest request = PartitionReads.request(
+                asked.keySet(), name -> asked.get(name).sourceEpoch, name -> timestamp.applyAsLong(asked.get(name)));
         var call = new PeerCall<>(
                 ApiKey.LIST_OFFSETS,
                 ApiKey.LIST_OFFSETS.versions(),
                 version -> request,
                 ListOffsetsResponse::read,
                 SourceCluster.TIMEOUT_MS);
+        List<Copy> copies = List.copyOf(due);
         copier.call(address, call, outcome -> {
             if (outcome instanceof Outcome.Answered<ListOffsetsResponse> answer) {
-                Map<TopicPartition, Reply<Long>> starts = PartitionReads.offsetsIn(answer.response());
-                copies.stream().filter(toLocate::remove).forEach(copy -> located(copy, starts.get(copy.name())));
+                Map<TopicPartition, Reply<Long>> found = PartitionReads.offsetsIn(answer.response());
+                copies.stream().filter(due::remove).forEach(copy -> then.accept(copy, found.get(copy.name())));
                 endRequest(answer.response().throttleTimeMs());
             } else {
                 failAll(SourceCluster.describe(address, outcome));
@@ -190,18 +204,26 @@ final class SourceFetcher {
                 });
             }
         }
-        if (bytes == 0 && response.throttleTimeMs() == 0 && answer.version() <= LAST_VERSION_WITH_GAPS_AT_END) {
-            closeGaps();
-        }
-        endRequest(Math.max(response.throttleTimeMs(), copier.pauseAfter(bytes)));
+        boolean mayHaveGaps =
+                bytes == 0 && response.throttleTimeMs() == 0 && answer.version() <= LAST_VERSION_WITH_GAPS_AT_END;
+        long pauseMs = mayHaveGaps && noteEmptyAnswer() ? SHORT_WAIT_MS : response.throttleTimeMs();
+        endRequest(Math.max(pauseMs, copier.pauseAfter(bytes)));
     }
 
-    private void closeGaps() {
-        for (Copy copy : session.copies()) {
-            if (session.isAsked(copy) && copy.seemsToEndInGap()) {
-                answered.add(copy);
-                copier.attempt(copy, () -> copy.closeGap(turn.nowMs()));
-            }
+    /** Returns true if a partition may end in a gap. A source need not make such a fetch wait. */
+    private boolean noteEmptyAnswer() {
+        List<Copy> lacking = session.copies().stream()
+                .filter(copy -> session.isAsked(copy) && copy.mayEndInGap())
+                .toList();
+        lacking.stream().filter(copy -> copy.noteEmptyAnswer(turn.nowMs())).forEach(toProbe::add);
+        return !lacking.isEmpty();
+    }
+
+    private void probed(Copy copy, Reply<Long> found) {
+        // Messages of the format v0 have no timestamps.
+        if (found != null && (found.isOk() || found.error() == ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT)) {
+            answered.add(copy);
+            copier.attempt(copy, () -> copy.probed(found.isOk() ? found.value() : -1, turn.nowMs()));
         }
     }
 

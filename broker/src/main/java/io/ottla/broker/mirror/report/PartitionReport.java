@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param isFirstCopy true until the mirror is known to have caught up once. Until then, {@code lagMs} is only its age
  * @param lastTimestampMs that of the log's last records when this leader began; -1 if it had none
  * @param missedOffsets the offsets that the source deleted before this leader could copy them
+ * @param skippedOffsets the last offsets of a compacted source, for which it sends no records. A promotion skips them
  * @param stopped the id of a {@link StopReason}, or empty
  * @param fault why the copying waits at present, or empty
  */
@@ -28,6 +29,7 @@ public record PartitionReport(
         long lastTimestampMs,
         int openTransactions,
         long missedOffsets,
+        long skippedOffsets,
         String stopped,
         String fault) {
 
@@ -60,6 +62,7 @@ public record PartitionReport(
                 .putKnown("lastTimestampMs", lastTimestampMs)
                 .put("openTransactions", openTransactions)
                 .put("missedOffsets", missedOffsets)
+                .put("skippedOffsets", skippedOffsets)
                 .put("stopped", stopped.isEmpty() ? null : stopped)
                 .put("fault", fault.isEmpty() ? null : fault);
     }
@@ -75,6 +78,7 @@ public record PartitionReport(
                 json.values().get("lastTimestampMs") instanceof Long ms ? ms : -1,
                 json.integer("openTransactions"),
                 json.number("missedOffsets"),
+                json.values().get("skippedOffsets") instanceof Long skipped ? skipped : 0,
                 json.values().get("stopped") instanceof String reason ? reason : "",
                 json.values().get("fault") instanceof String reason ? reason : "");
     }

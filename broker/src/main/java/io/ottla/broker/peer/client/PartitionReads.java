@@ -90,20 +90,22 @@ public final class PartitionReads {
     }
 
     public static ListOffsetsRequest request(List<TopicPartition> partitions, int leaderEpoch, long timestamp) {
-        return request(partitions, name -> leaderEpoch, timestamp);
+        return request(partitions, name -> leaderEpoch, name -> timestamp);
     }
 
     /** @param leaderEpochs the partitions, each with the epoch in which its leader must be */
     public static ListOffsetsRequest request(Map<TopicPartition, Integer> leaderEpochs, long timestamp) {
-        return request(leaderEpochs.keySet(), leaderEpochs::get, timestamp);
+        return request(leaderEpochs.keySet(), leaderEpochs::get, name -> timestamp);
     }
 
-    private static ListOffsetsRequest request(
-            Collection<TopicPartition> partitions, Function<TopicPartition, Integer> leaderEpochs, long timestamp) {
+    public static ListOffsetsRequest request(
+            Collection<TopicPartition> partitions,
+            Function<TopicPartition, Integer> leaderEpochs,
+            Function<TopicPartition, Long> timestamps) {
         Function<TopicPartition, ListOffsetsPartition> wanted = name -> new ListOffsetsPartition()
                 .partitionIndex(name.partition())
                 .currentLeaderEpoch(leaderEpochs.apply(name))
-                .timestamp(timestamp);
+                .timestamp(timestamps.apply(name));
         var topics = Parts.byTopic(
                 partitions,
                 wanted,

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** A promotion without a wait promises only what the mirror is known to have. */
 class LossesTest {
     private static PartitionReport behind(int partition, long lagMs, boolean isFirstCopy) {
-        return new PartitionReport(new TopicPartition("t", partition), 10, 30, 0, lagMs, isFirstCopy, -1, 0, 0, "", "");
+        return new PartitionReport(
+                new TopicPartition("t", partition), 10, 30, 0, lagMs, isFirstCopy, -1, 0, 0, 0, "", "");
     }
 
     @Test

@@ -1,0 +1,121 @@
+package io.ottla.broker.mirror.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.api.MirroredTopic;
+import io.ottla.broker.api.Records;
+import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.message.FetchResponse;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Tests a compacted source that has sent the record at offset 0, and sends nothing for the offsets 1 to 9. */
+class EndGapTest {
+    private static final long SOURCE_END = 10;
+    private static final long NOT_FOUND = -1;
+    private static final long DAY_MS = Duration.ofDays(1).toMillis();
+
+    private final MirroredTopic topic = new MirroredTopic("compact");
+    private long nowMs = topic.broker.nowMs();
+    private Copy copy = newLeader();
+
+    EndGapTest() {
+        assertThat(answerWithRecordAt(0)).isEmpty();
+    }
+
+    private Copy newLeader() {
+        Copy begun = topic.onShard((partition, turn) ->
+                new Copy(partition, partition.settings().mirror().orElseThrow(), -1, nowMs));
+        assertThat(begun.located(0, 0)).isEmpty();
+        return begun;
+    }
+
+    private Optional<Setback> answerWithRecordAt(long offset) {
+        ByteBuffer batch = Records.builder(nowMs, "a").build();
+        RecordBatch.at(batch, 0).stampBaseOffset(offset);
+        var data = new FetchResponse.PartitionData().logStartOffset(0).highWatermark(SOURCE_END);
+        return topic.onShard((partition, turn) -> copy.take(data, batch, nowMs));
+    }
+
+    private Optional<Setback> probe(long foundOffset) {
+        assertThat(copy.mayEndInGap()).isTrue();
+        while (!copy.noteEmptyAnswer(nowMs)) {
+            nowMs += 500;
+        }
+        return topic.onShard((partition, turn) -> copy.probed(foundOffset, nowMs));
+    }
+
+    private PartitionReport report() {
+        return copy.report(OptionalLong.of(nowMs), nowMs);
+    }
+
+    @Test
+    void quickEmptyAnswersLeadToNoProbe() {
+        for (int answer = 0; answer < 100; answer++) {
+            assertThat(copy.noteEmptyAnswer(nowMs + answer)).isFalse();
+        }
+    }
+
+    @Test
+    void aGapIsOnlyReportedBeforeThePromotion() {
+        assertThat(probe(NOT_FOUND)).isEmpty();
+
+        assertThat(report().endOffset()).isOne();
+        assertThat(report().skippedOffsets()).isEqualTo(9);
+        assertThat(report().lagMs()).isZero();
+    }
+
+    @Test
+    void aRecordThatComesLateIsCopied() {
+        assertThat(probe(NOT_FOUND)).isEmpty();
+
+        assertThat(answerWithRecordAt(1)).isEmpty();
+
+        assertThat(report().endOffset()).isEqualTo(2);
+        assertThat(report().skippedOffsets()).isZero();
+    }
+
+    @Test
+    void aPromotionClosesTheGapAndEachLeaderReportsIt() {
+        topic.moveTo(TopicMirror.State.PROMOTING);
+
+        assertThat(probe(NOT_FOUND)).isEmpty();
+
+        assertThat(report().endOffset()).isEqualTo(SOURCE_END);
+        assertThat(report().skippedOffsets()).isEqualTo(9);
+        copy = newLeader();
+        assertThat(report().skippedOffsets()).isEqualTo(9);
+    }
+
+    @Test
+    void aPromotionSkipsNoRecordThatTheProbeFinds() {
+        topic.moveTo(TopicMirror.State.PROMOTING);
+
+        assertThat(probe(4)).isEmpty();
+
+        assertThat(report().endOffset()).isOne();
+        assertThat(report().fault()).isEqualTo("the source has a record at offset 4, but does not send it");
+        assertThat(report().lagMs()).isPositive();
+    }
+
+    @Test
+    void aKnownGapDoesNotMakeTheMirrorStale() {
+        assertThat(probe(NOT_FOUND)).isEmpty();
+        nowMs += DAY_MS;
+
+        assertThat(report().lagMs()).isZero();
+        assertThat(answerWithRecordAt(9)).isEmpty();
+    }
+
+    @Test
+    void aGapThatIsFoundTooLateStopsThePartition() {
+        nowMs += DAY_MS;
+
+        assertThat(probe(NOT_FOUND)).containsInstanceOf(Setback.Stop.class);
+    }
+}
