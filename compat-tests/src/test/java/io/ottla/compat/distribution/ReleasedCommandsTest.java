@@ -1,0 +1,99 @@
+package io.ottla.compat.distribution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.Installation;
+import io.ottla.compat.tool.ToolProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that the commands, options, variables and kinds of findings of the release 1.0.0 (commit 5d544def7) still
+ * exist. {@link #main} took {@code commands-1.0.0.txt} from that release's help, and it is never made anew.
+ */
+@Tag("long")
+class ReleasedCommandsTest {
+    /** The options of these are Kafka's own. */
+    private static final Pattern TOOL = Pattern.compile("kafka-.*|topics|produce|consume|groups|configs");
+
+    /** The start of a line that declares options, and not a sentence that mentions one. */
+    private static final Pattern DECLARATION = Pattern.compile("(?im)^(usage:.*| {0,6}(-\\w, )?--\\S+)");
+
+    private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--[a-z][a-z-]*|-\\w\\b)");
+    private static final Pattern VARIABLE = Pattern.compile("(?m)(?<=^  )OTTLA_\\w+");
+
+    /** Writes the list of the installation that {@code -Dottla.home} names to the file in the argument. */
+    public static void main(String[] arguments) throws IOException {
+        Files.write(Path.of(arguments[0]), names());
+    }
+
+    @Test
+    void eachCommandAndOptionStillExists() throws IOException {
+        Set<String> present = names();
+
+        try (InputStream text = getClass().getResourceAsStream("/distribution/commands-1.0.0.txt")) {
+            assertThat(new String(text.readAllBytes(), UTF_8).lines().filter(name -> !present.contains(name)))
+                    .isEmpty();
+        }
+    }
+
+    private static Set<String> names() {
+        Set<String> names = new TreeSet<>();
+        found(VARIABLE, ottla("--help")).forEach(name -> names.add("variable " + name));
+        candidates("status", "--ignore").forEach(kind -> names.add("finding " + kind));
+        for (String command : candidates()) {
+            names.add("ottla " + command);
+            if (!TOOL.matcher(command).matches() && !command.equals("help")) {
+                names.addAll(options(command));
+                for (String step : candidates(command)) {
+                    names.add("ottla " + command + " " + step);
+                    // Only these steps have a help of their own.
+                    names.addAll(command.equals("mirror") ? options(command + " " + step) : List.of());
+                }
+            }
+        }
+        return names;
+    }
+
+    private static List<String> options(String command) {
+        return found(DECLARATION, ottla((command + " --help").split(" ", -1)))
+                .flatMap(line -> found(OPTION, line))
+                .map(option -> "ottla " + command + " " + option)
+                .toList();
+    }
+
+    /** The words that the shell's completion offers after these. */
+    private static List<String> candidates(String... words) {
+        return ottla(Stream.concat(Stream.of("__complete", ""), Stream.of(words))
+                        .toArray(String[]::new))
+                .lines()
+                .toList();
+    }
+
+    private static Stream<String> found(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(MatchResult::group);
+    }
+
+    private static String ottla(String... words) {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
+                "sh",
+                Installation.ottlaHome().resolve("bin/ottla").toString()));
+        command.addAll(List.of(words));
+        return ToolProcess.run(command, null, Duration.ofMinutes(2)).text();
+    }
+}
