@@ -10,7 +10,7 @@ from step import Step
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 
-FORMER_RELEASE = "bb1f3c956"
+FORMER_RELEASE = "5d544def7"
 
 # The first build has emptied the folders of libraries. Doing so again would delete the class archives.
 KEEP_BUILD = ["env", f"MAVEN_OPTS={os.environ.get('MAVEN_OPTS', '')} -Dmaven.clean.skip=true"]
