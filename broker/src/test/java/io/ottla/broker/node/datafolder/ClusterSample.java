@@ -2,6 +2,7 @@ package io.ottla.broker.node.datafolder;
 
 import static io.ottla.broker.node.datafolder.SmallCluster.get;
 
+import io.ottla.testkit.StoredFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class ClusterSample {
             fill(nodes);
             Files.write(Path.of(arguments[0] + ".txt"), read(nodes));
         }
-        Folders.pack(folder, Path.of(arguments[0] + ".zip"));
+        StoredFolders.pack(folder, Path.of(arguments[0] + ".zip"));
         Folders.delete(folder);
     }
 

@@ -1,7 +1,6 @@
 package io.ottla.broker.node.datafolder;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -9,35 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 
 /**
- * For tests: packs, unpacks, copies, compares and deletes data folders. A copy of a folder that a broker is using looks
+ * For tests: copies, compares and deletes data folders. A copy of a folder that a broker is using looks
  * as if the broker was killed.
  */
 final class Folders {
     private Folders() {}
-
-    static void unpack(InputStream zip, Path to) throws IOException {
-        try (ZipInputStream entries = new ZipInputStream(zip)) {
-            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-                Path file = to.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.copy(entries, file);
-            }
-        }
-    }
-
-    static void pack(Path folder, Path zip) throws IOException {
-        try (ZipOutputStream entries = new ZipOutputStream(Files.newOutputStream(zip))) {
-            for (Path file : files(folder)) {
-                entries.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
-                Files.copy(file, entries);
-            }
-        }
-    }
 
     static void copy(Path from, Path to) throws IOException {
         for (Path file : files(from)) {

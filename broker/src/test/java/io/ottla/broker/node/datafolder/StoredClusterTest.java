@@ -4,6 +4,7 @@ import static io.ottla.broker.node.datafolder.SmallCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ class StoredClusterTest {
     void unpack() throws IOException {
         try (InputStream zip = StoredClusterTest.class.getResourceAsStream(STORED + ".zip");
                 InputStream text = StoredClusterTest.class.getResourceAsStream(STORED + ".txt")) {
-            Folders.unpack(zip, folder);
+            StoredFolders.unpack(zip, folder);
             expected = new String(text.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();

@@ -3,6 +3,7 @@ package io.ottla.broker.node.datafolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
+import io.ottla.testkit.StoredFolders;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class StoredFolderTest {
     void allDataOfAnEarlierBuildIsRead(boolean stoppedCleanly, @TempDir Path folder) throws Exception {
         try (InputStream zip = StoredFolderTest.class.getResourceAsStream(STORED + ".zip");
                 InputStream text = StoredFolderTest.class.getResourceAsStream(STORED + ".txt")) {
-            Folders.unpack(zip, folder);
+            StoredFolders.unpack(zip, folder);
             if (!stoppedCleanly) {
                 Files.delete(folder.resolve(".kafka_cleanshutdown"));
             }
@@ -44,7 +45,7 @@ class StoredFolderTest {
     @Tag("full")
     void anUpgradeOfTheFeatureTurnsShareGroupsOn(@TempDir Path folder) throws Exception {
         try (InputStream zip = StoredFolderTest.class.getResourceAsStream(STORED + ".zip")) {
-            Folders.unpack(zip, folder);
+            StoredFolders.unpack(zip, folder);
         }
         try (Ottla broker = Ottla.start(SmallCluster.settings(folder).build())) {
             ShareGroupUpgrade.assertTurnsShareGroupsOn(broker.bootstrapServers());

@@ -8,6 +8,7 @@ import io.ottla.broker.cli.SalvagedRecords;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ class StoredTieredClusterTest {
     void unpack() throws IOException {
         try (InputStream zip = getClass().getResourceAsStream(STORED + ".zip");
                 InputStream text = getClass().getResourceAsStream(STORED + ".txt")) {
-            Folders.unpack(zip, folder);
+            StoredFolders.unpack(zip, folder);
             expected = new String(text.readAllBytes(), UTF_8).lines().toList();
         }
     }

@@ -3,14 +3,13 @@ package io.ottla.broker.node.datafolder;
 import static io.ottla.broker.node.datafolder.SmallCluster.get;
 
 import io.ottla.testkit.Await;
-import java.io.IOException;
+import io.ottla.testkit.StoredFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -80,8 +79,7 @@ final class TieredSample {
             Files.write(Path.of(arguments[0] + ".txt"), read(nodes));
             shorten(nodes, folder);
         }
-        blank(folder);
-        Folders.pack(folder, Path.of(arguments[0] + ".zip"));
+        StoredFolders.pack(folder, Path.of(arguments[0] + ".zip"));
         Folders.delete(folder);
     }
 
@@ -131,17 +129,6 @@ final class TieredSample {
     private static boolean hasUploadedSegments(Path data) {
         return LongStream.range(0, LOCAL_START)
                 .anyMatch(offset -> Files.exists(data.resolve(ARCHIVE + "/%020d.log".formatted(offset))));
-    }
-
-    /** Zeroes two things: spare room, whose random megabytes cannot be packed, and the boot id of this machine. */
-    private static void blank(Path folder) throws IOException {
-        for (Path file : Folders.files(folder)) {
-            if (file.endsWith("metadata-spare")) {
-                Files.write(file, new byte[Math.toIntExact(Files.size(file))]);
-            } else if (file.endsWith("ottla-cache-id")) {
-                Files.writeString(file, Files.readString(file).replaceFirst("\\S+", new UUID(0, 0).toString()));
-            }
-        }
     }
 
     /** Node 3 starts without its record, and cannot copy it, since node 1 is away. */
