@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.storage.segment.PinnedFile;
 import io.ottla.wire.io.Bytes;
 import io.ottla.wire.io.Records;
@@ -68,6 +69,11 @@ public final class LogSlice implements Records, ReadResult {
      */
     public boolean isFollowed() {
         return followed;
+    }
+
+    /** True if the budget of this slice's file refuses such claims at present. */
+    public boolean crowdsOut(FileBudget.Claim claim) {
+        return file != null && !file.budget().grants(claim);
     }
 
     /** The base offset of the segment. */

@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.function.IntFunction;
 
 /**
- * The open files of all logs that one thread owns, and memory that they share. At most {@link #maxOpen} files are kept
- * open; to open another one, the pool closes the least recently used.
+ * The open files of all logs that one thread owns, and memory that they share. When a new file exceeds the {@link
+ * #budget}, the pool closes the least recently used ones. A pinned file stays open then, so another one has to go.
  */
 public final class FilePool {
     /** Usually enough for all batches between two entries of an offset index. */
     private static final int BLOCK_BYTES = 8 * 1024;
 
     private final Disk disk;
-    private final int maxOpen;
+    private final FileBudget budget;
     private final IntFunction<ByteBuffer> memory;
     private ByteBuffer block;
     private BatchScan scan;
@@ -38,7 +38,7 @@ public final class FilePool {
             throw new IllegalArgumentException("a pool needs at least one open file");
         }
         this.disk = disk;
-        this.maxOpen = maxOpen;
+        this.budget = new FileBudget(maxOpen);
         this.memory = memory;
     }
 
@@ -46,11 +46,11 @@ public final class FilePool {
         return disk;
     }
 
-    public int maxOpen() {
-        return maxOpen;
+    public FileBudget budget() {
+        return budget;
     }
 
-    /** The number of open files. */
+    /** The number of open files, without those that only a pin keeps open. */
     public int open() {
         return open;
     }
@@ -73,10 +73,10 @@ public final class FilePool {
 
     PinnedFile open(Path path) throws IOException {
         DiskFile file = disk.open(path, Disk.Mode.WRITE);
-        return new PinnedFile(file, path.toString());
+        return new PinnedFile(file, path.toString(), budget);
     }
 
-    /** Notes that {@code file} was just used. If it was just opened, this may close another file. */
+    /** Notes that {@code file} was just used. If it was just opened, this may close other files. */
     void used(LogFile file) {
         if (file == newest) {
             return;
@@ -84,7 +84,7 @@ public final class FilePool {
         if (file.listed) {
             unlink(file);
         } else {
-            if (open == maxOpen) {
+            while (oldest != null && budget.isExceeded()) {
                 oldest.close();
             }
             file.listed = true;

@@ -143,7 +143,7 @@ final class LogFile {
             PinnedFile closing = open;
             open = null;
             pool.closed(this);
-            closing.unpin();
+            closing.release();
         }
     }
 

@@ -7,41 +7,71 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open file with a count of its users: the log, slices that are being sent to clients, flushes in the background.
- * The last user to {@link #unpin} closes the file. Any thread may pin and unpin, hence the atomic count.
+ * An open file with an owner, such as a log, and a count of its pins: slices that are being sent to clients, flushes in
+ * the background. It closes when its owner has released it and no pin is left. Until then, it counts in a {@link
+ * FileBudget}. Any thread may pin and unpin, hence the atomic count.
  */
 public final class PinnedFile {
     private static final Logger LOG = LoggerFactory.getLogger(PinnedFile.class);
 
+    private static final int OWNER = 1;
+    private static final int PIN = 2;
+
     private final DiskFile file;
     private final String name;
-    private final AtomicInteger holders = new AtomicInteger(1);
+    private final FileBudget budget;
 
-    /** The caller is the first user. */
-    public PinnedFile(DiskFile file, String name) {
+    /** The sum of {@link #OWNER}, until the release, and of {@link #PIN} for each pin. */
+    private final AtomicInteger holders = new AtomicInteger(OWNER);
+
+    /** The caller is the owner. */
+    public PinnedFile(DiskFile file, String name, FileBudget budget) {
         this.file = file;
         this.name = name;
+        this.budget = budget;
+        budget.countOpen(1);
     }
 
     public DiskFile file() {
         return file;
     }
 
-    /** Adds a user. To be called only while another user keeps the file open. */
+    public FileBudget budget() {
+        return budget;
+    }
+
+    /** Adds a pin. To be called only while the owner or another pin keeps the file open. */
     public PinnedFile pin() {
-        if (holders.getAndIncrement() <= 0) {
+        int before = holders.getAndAdd(PIN);
+        if (before <= 0) {
             throw new IllegalStateException(name + " is closed already");
+        }
+        if (before == OWNER) {
+            budget.countPinned(1);
         }
         return this;
     }
 
-    /** Removes a user. To be called once for each pin, from any thread. */
+    /** Removes a pin. To be called once for each, from any thread. */
     public void unpin() {
-        int left = holders.decrementAndGet();
+        int left = holders.addAndGet(-PIN);
         if (left < 0) {
             throw new IllegalStateException(name + " was unpinned more often than pinned");
         }
-        if (left == 0) {
+        if (left < PIN) {
+            budget.countPinned(-1);
+        }
+        closeIfUnused(left);
+    }
+
+    /** Ends the owner's use. To be called once. */
+    public void release() {
+        closeIfUnused(holders.addAndGet(-OWNER));
+    }
+
+    private void closeIfUnused(int holdersLeft) {
+        if (holdersLeft == 0) {
+            budget.countOpen(-1);
             try {
                 file.close();
             } catch (IOException failure) {

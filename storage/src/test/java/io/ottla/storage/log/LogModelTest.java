@@ -59,7 +59,8 @@ class LogModelTest {
             step();
             check();
         }
-        assertThat(bed.simulatedDisk().openFiles()).isLessThanOrEqualTo(bed.files.maxOpen());
+        assertThat(bed.simulatedDisk().openFiles())
+                .isLessThanOrEqualTo(bed.files.budget().filesMax());
     }
 
     private void step() {

@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the limit of open files. A pinned file is in use, so it stays open even beyond the limit. */
+/** Tests the limit of open files. A pinned file is in use, so it stays open, and other files make room for it. */
 class FilePoolTest {
     private static final Path FOLDER = Path.of("/data/t-0").toAbsolutePath();
 
@@ -58,16 +58,30 @@ class FilePoolTest {
     }
 
     @Test
-    void keepsAPinnedFileOpen() throws IOException {
+    void keepsAPinnedFileOpenWithinTheLimit() throws IOException {
         PinnedFile held = files.get(0).opened().pin();
         for (LogFile file : files.subList(1, 10)) {
             file.opened();
         }
-        assertThat(pool.open()).isEqualTo(3);
-        assertThat(disk.openFiles()).isEqualTo(4);
+        assertThat(disk.openFiles()).isEqualTo(3);
         assertThat(held.file().size()).isZero();
         held.unpin();
-        assertThat(disk.openFiles()).isEqualTo(3);
+        assertThat(disk.openFiles()).isEqualTo(2);
+    }
+
+    @Test
+    void aFileWithManyPinsCountsOnce() throws IOException {
+        PinnedFile shared = files.get(0).opened().pin().pin().pin();
+        assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isTrue();
+
+        files.get(1).opened().pin();
+        files.get(0).close();
+        shared.unpin();
+        shared.unpin();
+        assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isFalse();
+
+        shared.unpin();
+        assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isTrue();
     }
 
     @Test

@@ -33,6 +33,10 @@ final class FetchBudget {
         return partitionsLeft == 0;
     }
 
+    boolean hasRecords() {
+        return foundAny;
+    }
+
     AtLeast atLeast() {
         return foundAny ? AtLeast.NOTHING : AtLeast.ONE_BATCH;
     }

@@ -112,7 +112,7 @@ record FetchedRecords(
                 Throttling.WITHHELD);
     }
 
-    /** True if a throttle has kept records back. */
+    /** True if a throttle or a lack of files has kept records back. */
     boolean isWithheld() {
         return throttling == Throttling.WITHHELD;
     }

@@ -5,16 +5,20 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.segment.FileBudget;
+import io.ottla.storage.segment.FileBudget.Claim;
 
 /**
  * Reads the partitions of one shard for a fetch. A shard owns some of the broker's partitions, and only one thread at a
  * time works for it. No other thread may use this object.
  *
  * <p>Each shard may read as many bytes as the whole response can have. When all shards have read, {@link
- * FetchBudget#fit} removes the records that exceed this limit.
+ * FetchBudget#fit} removes the records that exceed this limit. While the shard's {@link FileBudget} is short, it reads fewer
+ * partitions.
  */
 final class ShardFetch {
     private final RecordSources sources;
+    private final FileBudget files;
     private final FetchTerms terms;
     private final FollowerNews news;
     private final boolean isFirstRead;
@@ -36,16 +40,17 @@ final class ShardFetch {
                 ? (partition, asked) -> table.replicated()
                         .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn)
                 : FollowerNews.NONE;
-        return new ShardFetch(table.sources(), terms, news, true);
+        return new ShardFetch(table, terms, news, true);
     }
 
     static ShardFetch later(PartitionTable table, FetchTerms terms) {
-        return new ShardFetch(table.sources(), terms, FollowerNews.NONE, false);
+        return new ShardFetch(table, terms, FollowerNews.NONE, false);
     }
 
-    private ShardFetch(RecordSources sources, FetchTerms terms, FollowerNews news, boolean isFirstRead) {
+    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news, boolean isFirstRead) {
         this.isFirstRead = isFirstRead;
-        this.sources = sources;
+        this.sources = table.sources();
+        this.files = table.environment().files().budget();
         this.terms = terms;
         this.news = news;
         this.budget = new FetchBudget(terms.maxBytes());
@@ -60,15 +65,27 @@ final class ShardFetch {
 
     /** @param maxBytes the result of {@link #wantedBytes}, or less, so that the read ends before damaged records */
     FetchedRecords read(Partition partition, FetchPartition asked, long startOffset, int maxBytes, long nowMs) {
-        if (budget.hasEnoughPartitions()) {
+        if (isFull()) {
             // A full response is sent at once. The next fetch begins with the partitions that were left out.
             return passOver(partition, asked).asExhausted();
         }
+        boolean hasFile = budget.hasRecords() || terms.fromFollower() || files.grants(Claim.FIRST_FOR_CLIENT);
         int allowed = Math.min(maxBytes, budget.bytesLeft());
         FetchedRecords fetched = new ReadPartition(partition, asked, terms, news)
                 .read(sources, startOffset, allowed, budget.atLeast(), nowMs);
+        if (!hasFile && fetched.recordsSizeInBytes() > 0) {
+            // The fetch waits, or its client would ask again at once.
+            fetched.release();
+            return FetchedRecords.withheld(asked.target(), fetched.offsets(), false);
+        }
         budget.spend(fetched.recordsSizeInBytes());
         return maxBytes < wantedBytes(asked) && !fetched.isWithheld() ? fetched.asExhausted() : fetched;
+    }
+
+    private boolean isFull() {
+        return budget.hasEnoughPartitions()
+                || (budget.hasRecords()
+                        && !files.grants(terms.fromFollower() ? Claim.MORE_FOR_FOLLOWER : Claim.MORE_FOR_CLIENT));
     }
 
     /**

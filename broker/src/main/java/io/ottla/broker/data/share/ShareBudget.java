@@ -1,6 +1,8 @@
 package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.share.flight.Demand;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.segment.FileBudget;
 
 /** The room that is left in the response to one fetch. */
 final class ShareBudget {
@@ -11,13 +13,17 @@ final class ShareBudget {
     private long records;
     private long bytes;
     private int partitions;
+    private boolean areFilesShort;
 
     ShareBudget(ShareTerms terms) {
         this.terms = terms;
     }
 
     boolean isSpent() {
-        return records >= terms.demand().maxRecords() || bytes >= terms.maxBytes() || partitions == PARTITIONS_MAX;
+        return records >= terms.demand().maxRecords()
+                || bytes >= terms.maxBytes()
+                || partitions == PARTITIONS_MAX
+                || areFilesShort;
     }
 
     /** True if the next batch is the first of the response, and may have any size. */
@@ -40,5 +46,7 @@ final class ShareBudget {
         }
         bytes += delivery.sizeInBytes();
         partitions += delivery.acquired().isEmpty() ? 0 : 1;
+        areFilesShort |=
+                delivery.records() instanceof LogSlice slice && slice.crowdsOut(FileBudget.Claim.MORE_FOR_CLIENT);
     }
 }

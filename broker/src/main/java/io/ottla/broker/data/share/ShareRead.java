@@ -10,6 +10,7 @@ import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import java.util.Optional;
@@ -88,6 +89,10 @@ final class ShareRead implements WaitingReader {
         Arrival<Batches> batches = sources.batchesAt(partition, startOffset, settings.isolation());
         if (!batches.isReady()) {
             return Delivery.nothing(share.target());
+        }
+        if (!table.partitions().environment().files().budget().grants(FileBudget.Claim.FIRST_FOR_CLIENT)) {
+            // Clients retry after this error. A wait would end at once, since there are records.
+            return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
         Selection selection = share.select(budget.recordsLeft());
         SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);

@@ -5,6 +5,7 @@ import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.storage.segment.PinnedFile;
 import io.ottla.wire.io.Bytes;
 import java.io.IOException;
@@ -55,23 +56,28 @@ final class Downloader {
      * is copied to the data folder, unless the store is on a local disk itself.
      *
      * @param end the next cut
+     * @param budget counts the piece's file
      * @throws BadBatchException when the first batch is bad
      */
-    Piece piece(RemoteSegment segment, Cut start, Cut end, int sizeBytes, Path dataFolder) throws IOException {
+    Piece piece(RemoteSegment segment, Cut start, Cut end, int sizeBytes, Path dataFolder, FileBudget budget)
+            throws IOException {
         String key = bucket.keys().log(segment);
         Optional<DiskFile> local = bucket.store().openIfLocal(key);
         Optional<DiskFile> copy = local.isPresent() ? Optional.empty() : Optional.of(createFile(dataFolder));
-        PinnedFile file = new PinnedFile(local.orElseGet(copy::orElseThrow), key);
+        PinnedFile file = new PinnedFile(local.orElseGet(copy::orElseThrow), key, budget);
+        boolean isFilled = false;
         try {
             Piece piece = new Piece(segment, start, file, local.isPresent() ? 0 : start.position());
             int endPosition = start.position() + sizeBytes;
             try (ObjectWindow window = window(segment, start, endPosition, copy)) {
                 piece.fill(new CheckedBatches(window, start, end.position()), endPosition);
             }
-            file.pin();
+            isFilled = true;
             return piece;
         } finally {
-            file.unpin();
+            if (!isFilled) {
+                file.release();
+            }
         }
     }
 

@@ -178,6 +178,6 @@ final class Piece {
     }
 
     void close() {
-        file.unpin();
+        file.release();
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.RemoteSpan;
 import io.ottla.storage.segment.BatchOutline;
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ final class Pieces {
     private static final int AHEAD = 3;
     private static final int OPEN_FILES_MAX = 512;
 
+    /** The pieces take at most an eighth of the broker's files. Responses may pin the other seven. */
+    private static final int SHARE_OF_FILES = 8;
+
     /** An older piece may have left the page cache, and would make its shard wait for the disk. */
     private static final long IDLE_MAX_MS = 20_000;
 
@@ -28,6 +32,7 @@ final class Pieces {
 
     private final ReadLoop loop;
     private final Spans spans;
+    private final FileBudget files;
     private final AbortedSearches aborted;
     private final Cache<Uuid, SegmentCuts> cuts;
     private final Cache<Key, Piece> pieces;
@@ -49,11 +54,13 @@ final class Pieces {
         this.loop = loop;
         this.spans = spans;
         aborted = new AbortedSearches(loop, spans);
+        files = loop.table.environment().files().budget();
+        int openFilesMax = Math.min(OPEN_FILES_MAX, files.filesMax() * loop.reads.shardCount() / SHARE_OF_FILES);
         cuts = Cache.inHeap(loop, Cache.Kind.CUTS);
         pieces = new Cache<>(
                 loop,
                 Cache.Kind.PIECES,
-                new Cache.Limits(OPEN_FILES_MAX, () -> loop.reads.settings().cacheBytes(), IDLE_MAX_MS, this::hasRoom),
+                new Cache.Limits(openFilesMax, () -> loop.reads.settings().cacheBytes(), IDLE_MAX_MS, this::hasRoom),
                 this::close);
     }
 
@@ -166,7 +173,7 @@ final class Pieces {
                 place.partition(),
                 segment,
                 sizeBytes,
-                waiting -> loop.reads.downloader.piece(segment, start, end, sizeBytes, dataFolder),
+                waiting -> loop.reads.downloader.piece(segment, start, end, sizeBytes, dataFolder, files),
                 failure -> {
                     if (failure instanceof BadBatchException bad) {
                         place.cuts().refute(start, bad.next());

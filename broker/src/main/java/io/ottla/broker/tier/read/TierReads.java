@@ -60,6 +60,10 @@ public final class TierReads {
                 shards.stream().mapToLong(ShardReads::cacheBytes).sum());
     }
 
+    int shardCount() {
+        return partitions.shards().size();
+    }
+
     ReadSettings settings() {
         return settings;
     }

@@ -18,7 +18,9 @@ class ManyPartitionsTest {
     private static final int LEFT = 20;
     private static final int PARTITIONS = FetchBudget.PARTITIONS_MAX + LEFT;
 
-    private final SimulatedBroker broker = SimulatedBroker.start(2);
+    /** With so many shards, none is short of files. */
+    private final SimulatedBroker broker = SimulatedBroker.start(64);
+
     private final Requests requests = new Requests(broker);
 
     @BeforeEach

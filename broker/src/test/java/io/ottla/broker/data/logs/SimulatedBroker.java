@@ -58,7 +58,7 @@ import java.util.function.Consumer;
 public final class SimulatedBroker {
     public static final int NODE_ID = 1;
     public static final String LISTENER = "PLAINTEXT";
-    /** The most segment files that all shards together keep open. */
+    /** The most segment files that each shard keeps open. */
     public static final int OPEN_FILES = 64;
     /** The data folders. */
     public static final List<Path> DIRS = List.of(Path.of("/data/a"), Path.of("/data/b"));
@@ -123,8 +123,8 @@ public final class SimulatedBroker {
         this.nowMs = setup.startMs();
         this.random = setup.random();
         this.incarnationId = newId();
-        int shardCount = setup.shardCount();
-        this.shards = Shards.withoutThreads(shardCount, 1 << 16);
+        this.shards = Shards.withoutThreads(setup.shardCount(), 1 << 16);
+        int files = setup.shardCount() * OPEN_FILES;
         this.images = images;
         this.published = images.image();
         disk.setTime(nowMs);
@@ -140,7 +140,7 @@ public final class SimulatedBroker {
                         ClusterImage.empty(dirs.clusterId())),
                 shards,
                 dirs,
-                new LogEnvironments(dirs, random, shardCount, OPEN_FILES, 1L << 30, StateBudget.unlimited()),
+                new LogEnvironments(dirs, random, setup.shardCount(), files, 1L << 30, StateBudget.unlimited()),
                 threads,
                 failures);
         String recoveryPointMs = setup.configs().getOrDefault("log.flush.offset.checkpoint.interval.ms", "60000");

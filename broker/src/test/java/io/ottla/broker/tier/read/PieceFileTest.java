@@ -15,6 +15,7 @@ import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,13 @@ class PieceFileTest {
         bucket.store().put(bucket.keys().log(segment), ObjectBody.of(log));
 
         assertThatThrownBy(() -> new Downloader(bucket, disk)
-                        .piece(segment, Cut.startOf(segment), new Cut(1, log.length, true), log.length, folder))
+                        .piece(
+                                segment,
+                                Cut.startOf(segment),
+                                new Cut(1, log.length, true),
+                                log.length,
+                                folder,
+                                new FileBudget(8)))
                 .hasMessageContainingAll(bucket.keys().log(segment), "OTTLA_HEAP");
     }
 
@@ -68,7 +75,13 @@ class PieceFileTest {
         bucket.store().put(bucket.keys().log(segment), ObjectBody.of(log.array()));
 
         Piece piece = new Downloader(bucket, disk)
-                .piece(segment, new Cut(1, batchBytes, false), new Cut(2, log.capacity(), true), batchBytes, folder);
+                .piece(
+                        segment,
+                        new Cut(1, batchBytes, false),
+                        new Cut(2, log.capacity(), true),
+                        batchBytes,
+                        folder,
+                        new FileBudget(8));
         LogSlice slice = piece.slice(piece.positionOf(1), batchBytes);
         piece.close();
         bucket.store().delete(bucket.keys().log(segment));

@@ -1,0 +1,64 @@
+package io.ottla.storage.segment;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The files that the logs of one thread may have open, together with those that only a response, a flush or a cache
+ * still keeps open. The {@link FilePool} can close any file that is not {@linkplain PinnedFile#pin pinned}. So the budget
+ * holds as long as readers ask before they pin a file. Any thread may use it.
+ *
+ * <p>A response pins its files until the client has read it, which may take minutes. So readers get less as more files
+ * are pinned, and followers come before clients:
+ *
+ * <pre>
+ *   pinned files    records in a client's response    in a follower's response
+ *   below 1/2       of all partitions                 of all partitions
+ *   below 3/4       of one partition                  of all partitions
+ *   below 7/8       of one partition                  of one partition
+ *   more            none                              of one partition
+ * </pre>
+ */
+public final class FileBudget {
+    private static final int EIGHTHS = 8;
+
+    private final int filesMax;
+    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger pinned = new AtomicInteger();
+
+    /** A response's wish for one more file. The first file of a follower's response is always granted. */
+    public enum Claim {
+        MORE_FOR_CLIENT(4),
+        MORE_FOR_FOLLOWER(6),
+        FIRST_FOR_CLIENT(7);
+
+        private final int eighths;
+
+        Claim(int eighths) {
+            this.eighths = eighths;
+        }
+    }
+
+    public FileBudget(int filesMax) {
+        this.filesMax = filesMax;
+    }
+
+    public int filesMax() {
+        return filesMax;
+    }
+
+    public boolean grants(Claim claim) {
+        return (long) pinned.get() * EIGHTHS < (long) filesMax * claim.eighths;
+    }
+
+    boolean isExceeded() {
+        return open.get() > filesMax;
+    }
+
+    void countOpen(int change) {
+        open.addAndGet(change);
+    }
+
+    void countPinned(int change) {
+        pinned.addAndGet(change);
+    }
+}
