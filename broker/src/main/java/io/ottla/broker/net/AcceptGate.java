@@ -1,25 +1,30 @@
 package io.ottla.broker.net;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.util.AttributeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Limits the connections to one listener. Closes a new connection if its IP address has too many, or is over its
- * {@link AddressQuota}. Pauses when the
- * listener or the broker is full, or when clients connect too fast. During a pause, new clients queue in the kernel.
- * Owned by the listener's I/O loop.
+ * {@link AddressQuota}. Pauses while
+ * {@link Admission} has no room, or when clients connect too fast. During a pause, new clients queue in the kernel.
+ * Owned by the I/O loop that accepts connections.
  */
 final class AcceptGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptGate.class);
+
+    /** Set on a connection that was accepted without a place. */
+    static final AttributeKey<Claim> CLAIM = AttributeKey.valueOf(AcceptGate.class, "claim");
 
     /** How often a full gate checks if it may accept connections again. */
     private static final long PLACE_POLL_MS = 10;
@@ -34,19 +39,24 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     private final Set<Channel> held = new HashSet<>();
 
     private final String listenerName;
-    private final boolean isForBrokers;
+    private final Admission.Door door;
     private final ConnectionPlaces places;
-
-    /** The number of open connections to this listener. Atomic, because connections end on any I/O loop. */
-    private final AtomicInteger taken = new AtomicInteger();
+    private final Admission admission;
 
     private long secondStartNs;
     private int acceptedThisSecond;
     private long fullLoggedNs = System.nanoTime() - FULL_LOG_INTERVAL_NS;
 
-    AcceptGate(ListenAddress listener, ConnectionPlaces places) {
-        this.listenerName = listener.name();
-        this.isForBrokers = listener.isForBrokers();
+    /** Calls {@link Admission.Ticket#claim} from any thread. */
+    @FunctionalInterface
+    interface Claim {
+        void make(boolean isOwn, Runnable whenServed);
+    }
+
+    AcceptGate(Admission.Door door, ConnectionPlaces places, Admission admission) {
+        this.listenerName = door.listenerName();
+        this.door = door;
+        this.admission = admission;
         this.places = places;
     }
 
@@ -75,13 +85,24 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             child.unsafe().closeForcibly();
             return;
         }
-        taken.incrementAndGet();
+        EventLoop own = context.channel().eventLoop();
+        Admission.Ticket ticket = admission.enter(door, steadyMs(), () -> displace(child));
+        if (!ticket.isServed()) {
+            child.attr(CLAIM).set((isOwn, whenServed) -> LateTasks.offer(own, () -> ticket.claim(isOwn, whenServed)));
+        }
         child.closeFuture().addListener(closed -> {
-            taken.decrementAndGet();
+            LateTasks.offer(own, ticket::leave);
             places.giveBack(address);
         });
         context.fireChannelRead(child);
         pauseIfNeeded(context.channel());
+    }
+
+    private static void displace(Channel child) {
+        LOG.debug(
+                "Closed the connection of {}: it waits for a place, and a newer one needs its room",
+                child.remoteAddress());
+        ChannelFuture unused = child.close();
     }
 
     private void closeLater(Channel server, Channel child, long delayMs) {
@@ -105,8 +126,10 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
 
     private void pauseIfNeeded(Channel server) {
-        if (isFull()) {
+        if (!admission.hasPlace(door)) {
             logThatItIsFull();
+        }
+        if (!admission.makeRoom(door, steadyMs())) {
             server.config().setAutoRead(false);
             LoopTimers.after(server.eventLoop(), PLACE_POLL_MS, TimeUnit.MILLISECONDS, () -> acceptWhenFree(server));
         } else if (countTowardsRate()) {
@@ -116,12 +139,8 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private boolean isFull() {
-        return (isForBrokers ? places.isFullForBrokers() : places.isFull()) || isListenerFull();
-    }
-
-    private boolean isListenerFull() {
-        return taken.get() >= places.maxOf(listenerName);
+    private static long steadyMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private void logThatItIsFull() {
@@ -130,7 +149,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             return;
         }
         fullLoggedNs = nowNs;
-        if (isListenerFull()) {
+        if (admission.isListenerFull(listenerName)) {
             LOG.warn(
                     "{} has the {} connections that its own max.connections allows; new clients wait until one ends",
                     listenerName,
@@ -145,7 +164,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
 
     private void acceptWhenFree(Channel server) {
-        if (isFull()) {
+        if (!admission.makeRoom(door, steadyMs())) {
             LoopTimers.after(server.eventLoop(), PLACE_POLL_MS, TimeUnit.MILLISECONDS, () -> acceptWhenFree(server));
         } else if (server.isOpen()) {
             server.config().setAutoRead(true);

@@ -54,8 +54,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
-    /** A request that was read, and waits for the answers to those of another pipeline. Usually null. */
+    /** A request that was read, and waits for a place, or for the answers to those of another pipeline. Usually null. */
     private ByteBuf waitingFrame;
+    /** Null unless the connection was accepted without a place, and has sent no request yet. */
+    private AcceptGate.Claim placeClaim;
 
     private State state = State.OPEN;
     private boolean inReadBurst;
@@ -69,7 +71,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.writer = new ResponseWriter(channel, network, loop::responseBuffer, this::responsesSent);
         this.intake = new Intake(this, channel, network, loop, inFlight, writer);
         this.reader = new FrameReader(this, intake, channel.alloc(), loop.scratch(), network.maxFrameBytes());
-        this.watchdog = new Watchdog(this, inFlight, writer, network.backpressure());
+        this.watchdog = new Watchdog(this, inFlight, writer, network);
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
@@ -135,6 +137,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return state == State.CLOSED;
     }
 
+    /** Lets the first request wait until {@link Admission} gives the connection a place. */
+    void needPlace(AcceptGate.Claim claim) {
+        placeClaim = claim;
+    }
+
     // Reading.
 
     @Override
@@ -154,6 +161,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     @Override
     public void frame(ByteBuf frame) {
         beginBurst();
+        if (placeClaim != null) {
+            waitForPlace(frame);
+            return;
+        }
         watchdog.noteRequest();
         inFlight.announceNext();
         Pipeline pipeline = network.handler().pipelineOf(frame.readableBytes() < Integer.BYTES ? -1 : frame.getInt(0));
@@ -170,6 +181,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
                 network.handler().handle(exchange);
             }
         });
+    }
+
+    private void waitForPlace(ByteBuf first) {
+        waitingFrame = first;
+        intake.hold();
+        placeClaim.make(OwnCallers.sent(first.nioBuffer()), () -> LateTasks.offer(loop.eventLoop(), this::endHold));
+        placeClaim = null;
     }
 
     private void handle(Exchange exchange, Runnable work) {
@@ -381,6 +399,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             waitingFrame = null;
         }
         writer.discard();
+        network.slowReaders().remove(info);
         loop.remove(this);
         network.metrics().connectionsClosed().increment();
         if (mustLogIn) {

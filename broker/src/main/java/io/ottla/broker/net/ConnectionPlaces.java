@@ -12,13 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the open connections, in all and from each address, and knows their limits. Each open connection takes one
- * place. Safe from any thread.
+ * Counts the open connections, in all and from each address, and knows their limits.
+ * Safe from any thread.
  */
 final class ConnectionPlaces {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionPlaces.class);
-    /** Other brokers have at least this many places beyond {@link #max}. */
-    private static final int MORE_FOR_BROKERS_MIN = 64;
 
     private volatile Limits limits;
     private volatile AddressQuota quota = AddressQuota.NONE;
@@ -41,7 +39,7 @@ final class ConnectionPlaces {
 
     /**
      * Counts a new connection from {@code address}. Returns false when that address has reached its limit. The other
-     * limits are not checked here. {@link AcceptGate} accepts no connections while one of them is reached.
+     * limits are left to {@link Admission}.
      */
     boolean take(InetAddress address) {
         int limit = limitOf(address);
@@ -67,25 +65,16 @@ final class ConnectionPlaces {
         taken.decrementAndGet();
     }
 
-    boolean isFull() {
-        return taken.get() >= max();
-    }
-
-    /**
-     * Like {@link #isFull}, for a listener with {@link ListenAddress#isForBrokers}. This listener gets a quarter more
-     * places. It still has a limit, because clients can connect to it, too, and the broker needs open files for
-     * segments.
-     */
-    boolean isFullForBrokers() {
-        return taken.get() >= (long) max() + Math.max(MORE_FOR_BROKERS_MIN, max() / 4);
-    }
-
     int max() {
         return limits.given().max();
     }
 
     int taken() {
         return taken.get();
+    }
+
+    Map<InetAddress, Integer> takenByAddress() {
+        return Map.copyOf(takenByAddress);
     }
 
     int limitOf(InetAddress address) {

@@ -12,7 +12,7 @@ import io.ottla.wire.io.DirectMemory;
  * @param totalBytes bytes of requests of all connections
  * @param unreadBytes bytes of encoded responses of all connections. Beyond this limit, the broker reads no new requests
  *     from connections that still have unsent responses
- * @param stalledMs the time without progress after which a client is disconnected, if memory is short
+ * @param stalledMs the time without progress after which a client is disconnected, if memory or files are short
  */
 public record InFlightLimits(
         int connectionRequests, long connectionBytes, long totalBytes, long unreadBytes, long stalledMs) {

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  * @param name the listener's name
  * @param host empty to listen at all addresses of the machine
  * @param port 0 for any free one
- * @param isForBrokers true if this is the inter-broker listener, and clients have another one. Brokers may connect to
- *     it even when clients have taken all of {@code max.connections}
+ * @param isForBrokers true if this is the inter-broker listener, and clients have another one. See {@link
+ *     Admission}
  * @param tls the encryption of the connections; empty if there is none
  * @param logins begins the login of each connection; empty if clients do not log in
  */

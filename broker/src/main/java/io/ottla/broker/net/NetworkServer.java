@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -59,8 +60,12 @@ public final class NetworkServer implements AutoCloseable {
     private final ServerSettings settings;
     private final NetworkContext context;
     private final ConnectionPlaces places;
+    private final Admission admission;
     private final PooledByteBufAllocator allocator;
     private final EventLoopGroup group;
+    /** The loop that accepts the connections of all listeners, and owns the {@link #admission}. */
+    private final EventLoop acceptor;
+
     private final Map<EventLoop, IoLoop> loops = new HashMap<>();
     private final List<Channel> serverChannels = new ArrayList<>();
     private final List<BoundListener> listeners = new ArrayList<>();
@@ -76,6 +81,7 @@ public final class NetworkServer implements AutoCloseable {
         this.settings = settings;
         this.context = context;
         this.places = new ConnectionPlaces(settings.connections());
+        this.admission = new Admission(places);
         this.allocator = new PooledByteBufAllocator(
                 true,
                 hasTls ? settings.ioThreads() : 0,
@@ -86,6 +92,7 @@ public final class NetworkServer implements AutoCloseable {
                 PooledByteBufAllocator.defaultNormalCacheSize(),
                 PooledByteBufAllocator.defaultUseCacheForAllThreads());
         this.group = eventLoops(settings.ioThreads());
+        this.acceptor = group.next();
         for (EventExecutor executor : group) {
             EventLoop eventLoop = (EventLoop) executor;
             loops.put(eventLoop, new IoLoop(eventLoop, allocator));
@@ -134,7 +141,8 @@ public final class NetworkServer implements AutoCloseable {
                 backpressure,
                 NetworkMetrics.of(metrics),
                 settings.requests().maxFrameBytes(),
-                SlowRequestThreads.start(settings.ioThreads()));
+                SlowRequestThreads.start(settings.ioThreads()),
+                ConcurrentHashMap.newKeySet());
         boolean hasTls = false;
         for (ListenAddress listener : listeners) {
             hasTls |= listener.tls().isPresent();
@@ -142,15 +150,22 @@ public final class NetworkServer implements AutoCloseable {
         NetworkServer server = new NetworkServer(settings, context, hasTls);
         try {
             for (ListenAddress listener : listeners) {
-                server.open(listener);
+                server.open(listener, new Admission.Door(listener.name(), usersOf(listener, listeners)));
             }
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
         }
-        metrics.gauge(MetricName.of("connections"), server.places::taken);
+        metrics.gauge(MetricName.of("connections"), server.admission::served);
         metrics.gauge(MetricName.of("requests_in_flight_bytes"), backpressure::requestBytes);
         return server;
+    }
+
+    private static Admission.Users usersOf(ListenAddress listener, List<ListenAddress> all) {
+        if (listener.isForBrokers()) {
+            return Admission.Users.BROKERS;
+        }
+        return all.size() == 1 ? Admission.Users.BOTH : Admission.Users.CLIENTS;
     }
 
     /** One of the I/O loops, for connections to other nodes. It ends with this server. */
@@ -171,6 +186,19 @@ public final class NetworkServer implements AutoCloseable {
     /** Changes the limits on connections, except for the idle time. Called from any thread. */
     public void limit(ServerSettings.Connections connections) {
         places.limit(connections);
+        LateTasks.offer(acceptor, admission::serveWaiting);
+    }
+
+    /** The connections that hinder others at present. Called from any thread. */
+    public List<Crowd> crowds() {
+        Map<InetAddress, Integer> slow = new HashMap<>();
+        context.slowReaders().forEach(reader -> slow.merge(reader.remote().getAddress(), 1, Integer::sum));
+        List<Crowd> crowds = new ArrayList<>();
+        Crowd.of(Crowd.Shortage.FILES, slow).ifPresent(crowds::add);
+        if (admission.isCrowded()) {
+            Crowd.of(Crowd.Shortage.PLACES, places.takenByAddress()).ifPresent(crowds::add);
+        }
+        return crowds;
     }
 
     /** Limits how often each address may connect. */
@@ -256,11 +284,11 @@ public final class NetworkServer implements AutoCloseable {
                 .sum();
     }
 
-    private void open(ListenAddress listener) throws IOException {
+    private void open(ListenAddress listener, Admission.Door door) throws IOException {
         InetSocketAddress wanted = listener.host().isEmpty()
                 ? new InetSocketAddress(listener.port())
                 : new InetSocketAddress(listener.host(), listener.port());
-        ChannelFuture opened = bootstrap(listener).bind(wanted).awaitUninterruptibly();
+        ChannelFuture opened = bootstrap(listener, door).bind(wanted).awaitUninterruptibly();
         if (!opened.isSuccess()) {
             throw new IOException(
                     "listener " + listener.name() + " cannot be opened at " + listener.host() + ":" + listener.port()
@@ -273,7 +301,7 @@ public final class NetworkServer implements AutoCloseable {
         InetSocketAddress bound = (InetSocketAddress) channel.localAddress();
         listeners.add(new BoundListener(listener.name(), bound));
         if (listener.host().equalsIgnoreCase("localhost")) {
-            openAtOtherAddresses(listener, bound);
+            openAtOtherAddresses(listener, door, bound);
         }
     }
 
@@ -281,13 +309,14 @@ public final class NetworkServer implements AutoCloseable {
      * Opens the other addresses of "localhost". It may have an IPv4 and an IPv6 address, and some clients try only the
      * first.
      */
-    private void openAtOtherAddresses(ListenAddress listener, InetSocketAddress bound) throws UnknownHostException {
+    private void openAtOtherAddresses(ListenAddress listener, Admission.Door door, InetSocketAddress bound)
+            throws UnknownHostException {
         for (InetAddress other : InetAddress.getAllByName(listener.host())) {
             if (other.equals(bound.getAddress())) {
                 continue;
             }
             ChannelFuture opened =
-                    bootstrap(listener).bind(other, bound.getPort()).awaitUninterruptibly();
+                    bootstrap(listener, door).bind(other, bound.getPort()).awaitUninterruptibly();
             if (opened.isSuccess()) {
                 serverChannels.add(opened.channel());
             } else {
@@ -302,15 +331,15 @@ public final class NetworkServer implements AutoCloseable {
         }
     }
 
-    private ServerBootstrap bootstrap(ListenAddress listener) {
+    private ServerBootstrap bootstrap(ListenAddress listener, Admission.Door door) {
         ServerSettings.Sockets sockets = settings.sockets();
         ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(group)
+                .group(acceptor, group)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, sockets.backlog())
-                .handler(new AcceptGate(listener, places))
+                .handler(new AcceptGate(door, places, admission))
                 .childOption(ChannelOption.ALLOCATOR, allocator)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -354,6 +383,9 @@ public final class NetworkServer implements AutoCloseable {
             Login login =
                     listener.logins().isPresent() ? listener.logins().get().get() : null;
             Connection connection = new Connection(info, channel, context, loop, login);
+            if (channel.hasAttr(AcceptGate.CLAIM)) {
+                connection.needPlace(channel.attr(AcceptGate.CLAIM).get());
+            }
             loop.add(connection);
             probe.connected(listener.name());
             channel.closeFuture().addListener(closed -> {

@@ -14,11 +14,15 @@ import io.netty.channel.ChannelPromise;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.io.EncodedMessage;
+import io.ottla.wire.io.WireWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -49,6 +53,9 @@ final class ResponseWriter {
     private ByteBuf gathered;
     private int gatheredResponses;
     private int queuedResponses;
+    /** The records of each large response that is queued, the oldest first. */
+    private final Queue<List<WireWriter.External>> unsentFiles = new ArrayDeque<>(0);
+
     private long unsentBytes;
     private boolean flushNeeded;
     private long partsSent;
@@ -110,9 +117,16 @@ final class ResponseWriter {
     boolean checkForStall() {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         long progress = partsSent + (unsent == null ? 0 : unsent.currentProgress());
-        checksWithoutProgress = unsentBytes > 0 && progress == progressAtLastCheck ? checksWithoutProgress + 1 : 0;
+        checksWithoutProgress = queuedResponses > 0 && progress == progressAtLastCheck ? checksWithoutProgress + 1 : 0;
         progressAtLastCheck = progress;
         return checksWithoutProgress > FrameAssembler.STALLED_CHECKS;
+    }
+
+    /** True if an unsent response has a file whose budget refuses such claims at present. */
+    boolean crowdsOut(FileBudget.Claim claim) {
+        return unsentFiles.stream()
+                .flatMap(List::stream)
+                .anyMatch(external -> ((LogSlice) external.records()).crowdsOut(claim));
     }
 
     /**
@@ -228,18 +242,23 @@ final class ResponseWriter {
         EncodedMessage message = encode(body, memory);
         boolean hasSmallSlices = externalSize / message.externals().size() <= COPIED_BYTES_MAX;
         if (!sendsFiles) {
-            writePieces(new ResponsePieces(message, memory::release));
+            noteFilesUntil(writePieces(new ResponsePieces(message, memory::release)), message);
         } else if (hasSmallSlices && message.totalSize() <= ResponsePieces.PIECE_BYTES) {
             try (ResponsePieces whole = new ResponsePieces(message, memory::release)) {
                 writePart(whole.readChunk(channel.alloc()), message.totalSize(), 1);
             }
         } else {
-            writeParts(message.parts(), memory);
+            noteFilesUntil(writeParts(message.parts(), memory), message);
         }
         bytesOut.add(message.totalSize());
     }
 
-    private void writePieces(ResponsePieces pieces) {
+    private void noteFilesUntil(ChannelFuture sent, EncodedMessage message) {
+        unsentFiles.add(message.externals());
+        sent.addListener(done -> unsentFiles.remove());
+    }
+
+    private ChannelFuture writePieces(ResponsePieces pieces) {
         ChannelProgressivePromise sent = channel.newProgressivePromise();
         sent.addListener(new ChannelProgressiveFutureListener() {
             @Override
@@ -254,18 +273,23 @@ final class ResponseWriter {
             }
         });
         writePart(pieces, pieces.memoryBytes(), 1, sent);
+        return sent;
     }
 
-    private void writeParts(List<EncodedMessage.Part> parts, MemoryPart memory) {
+    /** Returns the write of the last part. */
+    private ChannelFuture writeParts(List<EncodedMessage.Part> parts, MemoryPart memory) {
+        ChannelPromise sent = null;
         for (int index = 0; index < parts.size(); index++) {
             int responses = index == parts.size() - 1 ? 1 : 0;
+            sent = channel.newPromise();
             switch (parts.get(index)) {
-                case EncodedMessage.BytesPart part -> writePart(memory.next(part.size()), part.size(), responses);
+                case EncodedMessage.BytesPart part -> writePart(memory.next(part.size()), part.size(), responses, sent);
                 case EncodedMessage.ExternalPart part ->
-                    writePart(new SliceRegion((LogSlice) part.records()), 0, responses);
+                    writePart(new SliceRegion((LogSlice) part.records()), 0, responses, sent);
             }
         }
         memory.release();
+        return sent;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.ottla.broker.net;
 
+import io.ottla.storage.segment.FileBudget.Claim;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,16 +16,18 @@ final class Watchdog {
     private final RequestsInFlight inFlight;
     private final ResponseWriter writer;
     private final Backpressure backpressure;
+    private final Set<ConnectionInfo> slowReaders;
     private long idleChecks;
     private long loginChecks;
     private long dismissedChecks;
     private boolean isDismissed;
 
-    Watchdog(Connection connection, RequestsInFlight inFlight, ResponseWriter writer, Backpressure backpressure) {
+    Watchdog(Connection connection, RequestsInFlight inFlight, ResponseWriter writer, NetworkContext network) {
         this.connection = connection;
         this.inFlight = inFlight;
         this.writer = writer;
-        this.backpressure = backpressure;
+        this.backpressure = network.backpressure();
+        this.slowReaders = network.slowReaders();
     }
 
     /** Notes that bytes were read or sent. */
@@ -78,11 +82,24 @@ final class Watchdog {
     }
 
     /**
-     * Closes the connection if memory is short and the client makes no progress: it either hardly sends more of a large
-     * frame, or does not read its responses.
+     * Closes the connection if memory or files are short and the client makes no progress: it either hardly sends more
+     * of a large frame, or does not read its responses.
      */
     void closeIfStalled() {
-        if (writer.checkForStall() && backpressure.isFullOfResponses()) {
+        boolean readsNothing = writer.checkForStall();
+        if (readsNothing && writer.crowdsOut(Claim.MORE_FOR_CLIENT)) {
+            slowReaders.add(connection.info());
+        } else {
+            slowReaders.remove(connection.info());
+        }
+        if (readsNothing && writer.crowdsOut(Claim.MORE_FOR_FOLLOWER)) {
+            LOG.info(
+                    "Closed the connection of {}: it does not read its responses, and their open files are needed",
+                    connection.info());
+            connection.closeNow();
+            return;
+        }
+        if (readsNothing && writer.unsentBytes() > 0 && backpressure.isFullOfResponses()) {
             LOG.info(
                     "Closed the connection of {}: it does not read its responses of {} bytes, and memory is short",
                     connection.info(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.ServerSettings.Connections;
 import io.ottla.broker.net.ServerSettings.ListenerLimits;
-import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -93,23 +92,6 @@ class AcceptLimitsTest {
             assertServed(first);
             assertServed(second);
         }
-    }
-
-    /**
-     * For the listener that other brokers use, the limit is a quarter higher than for other listeners. Clients can use
-     * this listener, too. Without a limit, their connections could take all the open files that the broker may have,
-     * and the logs need some.
-     */
-    @Test
-    void theListenerOfOtherBrokersHasALimit() {
-        ConnectionPlaces places =
-                new ConnectionPlaces(new Connections(1_000, NO_LIMIT, Map.of(), NO_LIMIT, -1, ListenerLimits.NONE));
-        for (int connection = 1; connection < 1_250; connection++) {
-            places.take(InetAddress.getLoopbackAddress());
-        }
-        assertThat(places.isFullForBrokers()).isFalse();
-        places.take(InetAddress.getLoopbackAddress());
-        assertThat(places.isFullForBrokers()).isTrue();
     }
 
     @Test

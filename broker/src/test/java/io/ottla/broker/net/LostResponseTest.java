@@ -9,6 +9,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.ottla.broker.metrics.MetricsRegistry;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** With TLS, memory can run out while a response is encrypted. Its connection is then closed. */
@@ -31,7 +32,8 @@ class LostResponseTest {
                 new Backpressure(limits, () -> false),
                 NetworkMetrics.of(new MetricsRegistry()),
                 1 << 20,
-                null);
+                null,
+                Set.of());
         ResponseWriter writer = new ResponseWriter(channel, network, Unpooled::buffer, () -> {});
 
         writer.write(RawResponse.of("answer").body());

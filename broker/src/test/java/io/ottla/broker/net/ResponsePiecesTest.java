@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,13 @@ class ResponsePiecesTest {
         channel.pipeline().addLast(new ChunkedWriteHandler());
         Backpressure backpressure = new Backpressure(TestServer.ROOMY, () -> false);
         NetworkContext network = new NetworkContext(
-                exchange -> {}, TestServer.ROOMY, backpressure, NetworkMetrics.of(new MetricsRegistry()), 0, null);
+                exchange -> {},
+                TestServer.ROOMY,
+                backpressure,
+                NetworkMetrics.of(new MetricsRegistry()),
+                0,
+                null,
+                Set.of());
         writer = new ResponseWriter(channel, network, buffers::directBuffer, () -> {});
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ final class SmallResponseTest {
             new Backpressure(TestServer.ROOMY, () -> false),
             NetworkMetrics.of(new MetricsRegistry()),
             1 << 20,
-            null);
+            null,
+            Set.of());
     private final Peer peer = new Peer();
 
     @AfterEach

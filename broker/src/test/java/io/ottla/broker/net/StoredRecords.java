@@ -39,10 +39,15 @@ final class StoredRecords {
     private final PartitionLog log;
 
     StoredRecords(Disk disk, Path folder) throws IOException {
+        this(new FilePool(disk, 16), folder);
+    }
+
+    StoredRecords(FilePool files, Path folder) throws IOException {
+        Disk disk = files.disk();
         disk.createFolders(folder);
         RecoveryRequest request = RecoveryRequest.ofNew(
                 new TopicPartition("t", 0), folder, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, NOW_MS);
-        LogEnvironment environment = new LogEnvironment(new FilePool(disk, 16), new PendingDeletions(), new Random(1));
+        LogEnvironment environment = new LogEnvironment(files, new PendingDeletions(), new Random(1));
         this.log = new PartitionLog(LogRecovery.recover(disk, request), LogConfig.DEFAULTS, environment);
     }
 

@@ -141,6 +141,14 @@ final class TestServer implements AutoCloseable {
         return server.listeners().getFirst().address();
     }
 
+    List<Crowd> crowds() {
+        return server.crowds();
+    }
+
+    void limit(Connections connections) {
+        server.limit(connections);
+    }
+
     /** The memory of all buffers that are in use. */
     long bufferBytes() {
         return server.bufferBytesInUse();

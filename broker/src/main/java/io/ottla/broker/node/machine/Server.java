@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.peer.PeerLoop;
@@ -38,6 +39,9 @@ public interface Server extends AutoCloseable {
 
     /** Changes the limits on connections. Called from any thread. */
     void limit(ServerSettings.Connections connections);
+
+    /** The connections that hinder others at present. Called from any thread. */
+    List<Crowd> crowds();
 
     /** Closes the listeners, and waits until the requests in flight are answered. */
     void drain(Duration patience) throws InterruptedException;

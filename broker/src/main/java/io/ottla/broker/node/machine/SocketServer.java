@@ -9,6 +9,7 @@ import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkProbe;
@@ -107,6 +108,11 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public void limit(ServerSettings.Connections connections) {
         server.limit(OpenFiles.limitConnections(connections));
+    }
+
+    @Override
+    public List<Crowd> crowds() {
+        return server.crowds();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.node.machine.Server;
@@ -66,6 +67,11 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
     @Override
     public void limit(ServerSettings.Connections connections) {
         real.limit(connections);
+    }
+
+    @Override
+    public List<Crowd> crowds() {
+        return real.crowds();
     }
 
     @Override

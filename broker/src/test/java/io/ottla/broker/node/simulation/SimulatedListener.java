@@ -12,6 +12,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
@@ -131,6 +132,11 @@ final class SimulatedListener implements Server {
     @Override
     public void limit(ServerSettings.Connections limits) {
         // There are few connections.
+    }
+
+    @Override
+    public List<Crowd> crowds() {
+        return List.of();
     }
 
     @Override

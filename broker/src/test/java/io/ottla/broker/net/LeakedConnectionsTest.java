@@ -1,0 +1,82 @@
+package io.ottla.broker.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.net.ServerSettings.Connections;
+import io.ottla.broker.net.ServerSettings.ListenerLimits;
+import io.ottla.testkit.Await;
+import io.ottla.wire.header.RequestHeader;
+import io.ottla.wire.io.Encoder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An application keeps more connections to a broker's only listener than the limit and the reserve have room for. */
+@Timeout(120)
+class LeakedConnectionsTest {
+    private static final int PLACES = 2;
+
+    private final TestServer server = new TestServer(atMost(PLACES));
+    private final List<FrameClient> leaked = new ArrayList<>();
+
+    LeakedConnectionsTest() throws IOException {}
+
+    private static Connections atMost(int max) {
+        return new Connections(max, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE, -1, ListenerLimits.NONE);
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        for (FrameClient client : leaked) {
+            client.close();
+        }
+        server.close();
+    }
+
+    private void leak(int connections, boolean speaks) throws IOException {
+        for (int count = 0; count < connections; count++) {
+            leaked.add(server.connect());
+            if (speaks) {
+                leaked.getLast().send("echo");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anotherBrokerIsServed(boolean doClientsSpeak) throws Exception {
+        leak(PLACES + Admission.RESERVE_MIN + 10, doClientsSpeak);
+        try (FrameClient broker = server.connect()) {
+            ByteBuffer header = Encoder.encode(new RequestHeader().clientId("broker-2"), 2);
+            byte[] request = new byte[header.remaining()];
+            header.get(request);
+            broker.send(request);
+
+            server.next().answer(RawResponse.of("welcome"));
+
+            assertThat(broker.readText()).isEqualTo("welcome");
+            assertThat(leaked.get(PLACES).isClosedByBroker())
+                    .as("the client that waited longest is closed")
+                    .isTrue();
+            server.awaitConnections(PLACES + 1);
+        }
+    }
+
+    @Test
+    void theLeakIsNamedUntilTheLimitIsRaised() throws Exception {
+        leak(PLACES + 1, true);
+        Await.until(() -> server.crowds().equals(List.of(new Crowd(Crowd.Shortage.PLACES, 3, "127.0.0.1", 3))));
+
+        server.limit(atMost(PLACES + 2));
+
+        assertThat(leaked.getLast().readText()).isEqualTo("echo");
+        Await.until(() -> server.crowds().isEmpty());
+    }
+}
