@@ -31,7 +31,7 @@ class HttpAddressTest {
     @TempDir
     private Path folder;
 
-    private static ToolResult ottla(String line) {
+    static ToolResult ottla(String line) {
         List<String> command = new ArrayList<>(List.of("env", "OTTLA_JAVA_HOME=" + System.getProperty("java.home")));
         command.addAll(
                 List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString()));

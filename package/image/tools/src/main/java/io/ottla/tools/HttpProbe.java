@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * Names each bootstrap server that speaks HTTP, and ends the process if all do. Kafka's client would wait for minutes,
  * or take "HTTP" for the size of an answer and run out of heap. The probe runs on threads of its own while the tool
- * loads its classes, and the tool never waits for it.
+ * loads its classes, and the tool never waits for it. It also tells why the tool waits if no server listens.
  */
 final class HttpProbe {
     /** ApiVersions, with two line ends as its correlation id. With them, a server for HTTP answers at once. */
@@ -36,29 +37,20 @@ final class HttpProbe {
 
     private final List<String> arguments;
     private final AtomicInteger unrefuted;
+    private final AtomicInteger notRefusing;
 
     private HttpProbe(List<String> arguments, int servers) {
         this.arguments = arguments;
         this.unrefuted = new AtomicInteger(servers);
+        this.notRefusing = new AtomicInteger(servers);
     }
 
     static void start(List<String> arguments) {
-        List<String> servers = serversIn(arguments);
+        List<String> servers = new ToolArguments(arguments).servers();
         HttpProbe probe = new HttpProbe(arguments, servers.size());
         for (String server : servers) {
             Thread.ofPlatform().daemon().name("http-probe").start(() -> probe.ask(server.strip()));
         }
-    }
-
-    /** Kafka's tools also take the beginning of an option's name. */
-    private static List<String> serversIn(List<String> arguments) {
-        for (int index = 0; index < arguments.size(); index++) {
-            String[] parts = arguments.get(index).split("=", 2);
-            if (parts[0].startsWith("--boot") && (parts.length == 2 || index + 1 < arguments.size())) {
-                return List.of((parts.length == 2 ? parts[1] : arguments.get(index + 1)).split(","));
-            }
-        }
-        return List.of();
     }
 
     private void ask(String server) {
@@ -69,6 +61,13 @@ final class HttpProbe {
                     || !speaksHttp(new InetSocketAddress(address.group(1), Integer.parseInt(address.group(2))))) {
                 return;
             }
+        } catch (ConnectException refused) {
+            // The tool goes on, since scripts start it beside a broker that is not ready yet.
+            if (notRefusing.decrementAndGet() == 0) {
+                System.err.println("ottla: nothing listens at " + server
+                        + " so far; start the broker, or name another broker of the cluster by --bootstrap-server");
+            }
+            return;
         } catch (IOException | IllegalArgumentException toldByTheTool) {
             return;
         }

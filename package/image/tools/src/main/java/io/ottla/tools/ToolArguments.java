@@ -1,0 +1,49 @@
+package io.ottla.tools;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the mistakes in a tool's arguments that the tool itself would report without naming them. */
+record ToolArguments(List<String> words) {
+    private static final Pattern WITH_PORT = Pattern.compile(".+:0*(\\d{1,5})");
+    private static final int PORT_MAX = 65_535;
+
+    /** The value of such an option may look like an option. */
+    private static final Pattern TAKES_NAME = Pattern.compile("--(topic|group|entity-name|.*-id)");
+
+    /** Kafka's tools also take the beginning of an option's name. */
+    List<String> servers() {
+        for (int index = 0; index < words.size(); index++) {
+            String[] parts = words.get(index).split("=", 2);
+            if (parts[0].startsWith("--boot") && isOption(index) && (parts.length == 2 || index + 1 < words.size())) {
+                return List.of((parts.length == 2 ? parts[1] : words.get(index + 1)).split(","));
+            }
+        }
+        return List.of();
+    }
+
+    private boolean isOption(int index) {
+        return index == 0 || !TAKES_NAME.matcher(words.get(index - 1)).matches();
+    }
+
+    /** @param isOfKafka false for Ottla's own programs, which may have {@code --json} */
+    Optional<String> mistake(boolean isOfKafka) {
+        int json = words.indexOf("--json");
+        if (isOfKafka && json >= 0 && isOption(json)) {
+            return Optional.of("this command is one of Kafka's tools, which have no --json; leave that option out");
+        }
+        return servers().stream()
+                .map(String::strip)
+                .filter(server -> !server.isEmpty() && !hasPort(server))
+                .findFirst()
+                .map(server -> "'" + server + "' is not HOST:PORT with a port from 0 to " + PORT_MAX
+                        + ", such as localhost:9092");
+    }
+
+    private static boolean hasPort(String server) {
+        Matcher address = WITH_PORT.matcher(server);
+        return address.matches() && Integer.parseInt(address.group(1)) <= PORT_MAX;
+    }
+}
