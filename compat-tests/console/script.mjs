@@ -76,6 +76,16 @@ await check('only a failure of the network is blamed on the broker', async () =>
   match(await said(async () => new Response('{"lacks":"all that the page needs"}\n')), /^The page has failed: TypeError/)
 })
 
+await check('a page without answers keeps no verdict', async () => {
+  let die
+  const { run, timers } = await open(200, () => new Promise((resolve, reject) => { die = reject }))
+  const verdict = run("h('div', null, 'All is well')")
+  run('main').querySelector = selector => selector === '.conditions' ? verdict : null
+  die(new TypeError('Failed to fetch'))
+  while (timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+  strictEqual(verdict.text, 'The state of the cluster is unknown')
+})
+
 await check('the group without a name has a page', async () => {
   const asked = []
   const { run } = await open(503, address => new Promise(() => asked.push(address)))

@@ -49,6 +49,7 @@ async function refresh () {
     if (signal.aborted) return
     console.error(failure)
     say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))
+    main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
     // With logins, each such request costs the broker a login and a line in its log.
     if (failure.status === 403 || failure.status === 404) againAt += REFUSED_INTERVAL_MS
