@@ -76,6 +76,11 @@ final class Numbers implements AutoCloseable {
         return patience.time(() -> send(hasty, 1));
     }
 
+    /** The same with several records for each partition, which no single packet holds. */
+    Optional<Duration> timeToWriteLargeBatches() throws InterruptedException {
+        return patience.time(() -> send(hasty, 8));
+    }
+
     /** Tries once to write to each partition. */
     void tryToWrite() throws InterruptedException {
         send(hasty, 1);
