@@ -33,6 +33,7 @@ import picocli.CommandLine.ParseResult;
  */
 final class ClusterProgram extends Command {
     private static final int NODES = 3;
+    private static final int NODES_WITH_A_SPARE = 3;
     private static final int NODES_MAX = 9;
     private static final int PORT = 9092;
     private static final String SECURE = "--secure";
@@ -177,14 +178,21 @@ final class ClusterProgram extends Command {
                         + ", as in: ottla topics --bootstrap-server " + cluster.addresses() + " --command-config "
                         + settings + " --list"));
         cluster.nodes().forEach(node -> introduce(node, cluster));
-        output.say("Logs and data are in " + cluster.folder() + ". To see a node fail: kill -9 "
-                + cluster.nodes().getFirst().process().pid() + ". Ctrl-C stops all.");
+        output.say("Logs and data are in " + cluster.folder() + "." + hintToKill(cluster) + " Ctrl-C stops all.");
         try {
             restartOnEnter(cluster);
         } finally {
             isServing = false;
         }
         return ExitCode.OK;
+    }
+
+    /** Spares the first node, which commands ask by default. A smaller cluster would lose its majority. */
+    private static String hintToKill(LocalCluster cluster) {
+        return cluster.nodes().size() < NODES_WITH_A_SPARE
+                ? ""
+                : " To see a node fail: kill -9 "
+                        + cluster.nodes().getLast().process().pid() + ".";
     }
 
     private int serveTests(LocalCluster cluster, boolean replacesLost, int port)

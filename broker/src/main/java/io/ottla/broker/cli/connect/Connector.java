@@ -6,6 +6,7 @@ import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.NoBrokerException;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -93,7 +94,12 @@ public final class Connector {
         List<Exception> ofPorts =
                 failures.stream().filter(one -> !isOfAddress(one)).toList();
         if (ofPorts.isEmpty()) {
-            return "Check the address, and that the broker runs";
+            return failures.size() == 1
+                    ? "Check the address, and that the broker runs. In a cluster, name another by --bootstrap-server"
+                    : "Check the address, and that the broker runs";
+        }
+        if (ofPorts.stream().allMatch(MissingApiException.class::isInstance)) {
+            return "The command needs a broker of Ottla, or at least of Kafka 3.0 without ZooKeeper";
         }
         return ofPorts.stream().allMatch(SocketTimeoutException.class::isInstance)
                 ? "A broker that starts is silent until a controller is active, so start all controllers. If they run,"
@@ -113,7 +119,8 @@ public final class Connector {
         return failure instanceof UnknownHostException
                 || failure instanceof ConnectException
                 || failure instanceof NoRouteToHostException
-                || failure instanceof NoBrokerException;
+                || failure instanceof NoBrokerException
+                || failure instanceof OtherClusterException;
     }
 
     private String adviceOnSecurity() {

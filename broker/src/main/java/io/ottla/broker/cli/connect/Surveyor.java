@@ -8,9 +8,11 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.KeptConnections.Dialer;
+import io.ottla.broker.peer.client.MissingApiException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -36,8 +38,8 @@ public final class Surveyor {
     private final int answerTimeoutMs;
     private final ClientClock clock;
 
-    /** The brokers of the last survey. They stand in while the bootstrap servers restart. */
-    private List<PeerAddress> learnt = List.of();
+    /** The entry of the last survey. Its brokers stand in while the bootstrap servers restart. */
+    private Optional<Entry> last = Optional.empty();
 
     public Surveyor(ClientSecurity security, List<PeerAddress> bootstrapServers) {
         this(security, bootstrapServers, Survey.ANSWER_TIMEOUT_MS, ClientClock.REAL);
@@ -54,15 +56,56 @@ public final class Surveyor {
 
     /** @throws IOException when no broker answers; the message is for the user */
     public ClusterState survey(Survey.Purpose purpose) throws IOException, InterruptedException {
+        List<PeerAddress> addresses = known().toList();
         long beganMs = clock.steadyMs();
         Connector.Route route = connector.route();
-        Entry entry = firstToAnswer(
-                Stream.concat(bootstrapServers.stream(), learnt.stream())
-                        .distinct()
-                        .toList(),
-                dialer(route, Math.max(answerTimeoutMs, FIRST_ANSWER_TIMEOUT_MS), beganMs));
-        learnt = entry.members().stream().map(Entry.Member::address).toList();
-        return new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take();
+        Entry entry = enter(addresses, route, beganMs);
+        try {
+            return new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take();
+        } catch (MissingApiException tooOld) {
+            throw connector.noAnswer(List.of(entry.address()), address -> tooOld);
+        } catch (IOException failure) {
+            return surveyWithout(entry.address(), route, purpose).orElseThrow(() -> failure);
+        }
+    }
+
+    /** Begins again at another broker. The first may have stopped, or may lose its large answers. */
+    private Optional<ClusterState> surveyWithout(PeerAddress failed, Connector.Route route, Survey.Purpose purpose)
+            throws InterruptedException {
+        List<PeerAddress> others =
+                known().filter(address -> !address.equals(failed)).toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            long beganMs = clock.steadyMs();
+            Entry entry = enter(others, route, beganMs);
+            return Optional.of(new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take());
+        } catch (IOException failsToo) {
+            return Optional.empty();
+        }
+    }
+
+    private Stream<PeerAddress> known() {
+        Stream<PeerAddress> learnt =
+                last.stream().flatMap(entry -> entry.members().stream()).map(Entry.Member::address);
+        return Stream.concat(bootstrapServers.stream(), learnt).distinct();
+    }
+
+    private Entry enter(List<PeerAddress> addresses, Connector.Route route, long beganMs)
+            throws IOException, InterruptedException {
+        Entry entry =
+                firstToAnswer(addresses, dialer(route, Math.max(answerTimeoutMs, FIRST_ANSWER_TIMEOUT_MS), beganMs));
+        last = Optional.of(entry);
+        return entry;
+    }
+
+    /** Another cluster may have taken the address of a stopped broker, even one that the user has named. */
+    private Entry ofSameCluster(Entry entry) throws IOException {
+        if (last.filter(known -> !known.clusterId().equals(entry.clusterId())).isPresent()) {
+            throw new OtherClusterException();
+        }
+        return entry;
     }
 
     private Dialer dialer(Connector.Route route, int leastTimeoutMs, long beganMs) {
@@ -76,7 +119,7 @@ public final class Surveyor {
         List<Callable<Entry>> attempts = addresses.stream()
                 .<Callable<Entry>>map(address -> () -> {
                     try (BrokerConnection broker = dialer.connect(address)) {
-                        return Entry.ask(address, broker);
+                        return ofSameCluster(Entry.ask(address, broker));
                     } catch (IOException | RuntimeException e) {
                         failures.put(address, e);
                         throw e;

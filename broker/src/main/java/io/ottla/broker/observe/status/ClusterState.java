@@ -93,7 +93,7 @@ public record ClusterState(
 
     /**
      * @param address empty if it is unknown
-     * @param silence empty if it has answered, or was not asked
+     * @param silence empty if it has answered at that address, or was not asked
      */
     public record Broker(
             int id,

@@ -1,9 +1,11 @@
 package io.ottla.broker.observe.status;
 
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.DescribeQuorumResponse.ReplicaState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The controllers that vote, as the active one sees them.
@@ -24,7 +26,12 @@ public record Quorum(int activeId, List<Voter> voters) {
         SILENT
     }
 
-    public record Voter(int id, State state) {}
+    /** @param lostDirectory the voter's directory id, if its node runs with another one, and so without a vote */
+    public record Voter(int id, State state, Optional<Uuid> lostDirectory) {
+        public Voter(int id, State state) {
+            this(id, state, Optional.empty());
+        }
+    }
 
     /** Judges by one answer. A voter that has just died still counts as caught up. */
     public static Quorum of(PartitionData answer) {
@@ -53,14 +60,26 @@ public record Quorum(int activeId, List<Voter> voters) {
 
     private static Quorum since(long sinceMs, long committedOffset, PartitionData answer) {
         List<Voter> voters = answer.currentVoters().stream()
-                .map(voter -> new Voter(
-                        voter.replicaId(),
-                        voter.replicaId() == answer.leaderId()
-                                ? State.CAUGHT_UP
-                                : stateOf(voter, sinceMs, committedOffset)))
+                .map(voter -> {
+                    State state = voter.replicaId() == answer.leaderId()
+                            ? State.CAUGHT_UP
+                            : stateOf(voter, sinceMs, committedOffset);
+                    boolean hasLostVote = state == State.SILENT && observesInstead(voter, sinceMs, answer);
+                    return new Voter(
+                            voter.replicaId(),
+                            state,
+                            Optional.of(voter.replicaDirectoryId()).filter(any -> hasLostVote));
+                })
                 .sorted(Comparator.comparingInt(Voter::id))
                 .toList();
         return new Quorum(answer.leaderId(), voters);
+    }
+
+    private static boolean observesInstead(ReplicaState voter, long sinceMs, PartitionData answer) {
+        return answer.observers().stream()
+                .anyMatch(observer -> observer.replicaId() == voter.replicaId()
+                        && observer.lastFetchTimestamp() > sinceMs
+                        && !observer.replicaDirectoryId().equals(voter.replicaDirectoryId()));
     }
 
     private static State stateOf(ReplicaState voter, long sinceMs, long committedOffset) {

@@ -164,7 +164,8 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     public ApiMessage send(int brokerId, Call call) throws IOException {
         VersionRange common = call.api().versions().intersect(offered(call.api()));
         if (common.isEmpty()) {
-            throw new IOException("a broker does not offer " + call.api().apiName());
+            throw new MissingApiException(
+                    "a broker does not offer " + call.api().apiName());
         }
         return exchange(call.api(), common.highest(), call.request().apply(common.highest()));
     }

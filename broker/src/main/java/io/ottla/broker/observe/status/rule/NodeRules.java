@@ -13,13 +13,19 @@ import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The rules for controllers and brokers that are away. */
 final class NodeRules {
-    private static final String START = "Start it, by its service or by 'ottla start'.";
+    static final String OPEN_PORT = "Open that port in the firewall, or correct its advertised.listeners.";
+
+    /** A start without the node's settings would found another cluster, perhaps on its port. */
+    private static final String START =
+            "Start it with its own settings: by its service, by 'ottla start --config FILE',"
+                    + " or by Enter in the terminal of 'ottla cluster'.";
 
     private NodeRules() {}
 
@@ -49,6 +55,9 @@ final class NodeRules {
     }
 
     private static Finding away(Quorum.Voter voter) {
+        if (voter.lostDirectory().isPresent()) {
+            return withoutVote(voter.id(), voter.lostDirectory().get());
+        }
         Finding away = Finding.of(
                 Kind.CONTROLLER_AWAY, Subject.ofNode(voter.id()), "Controller " + voter.id() + " does not keep up");
         return voter.state() == Quorum.State.SILENT
@@ -58,13 +67,30 @@ final class NodeRules {
                         .remedy("Wait until it has caught up. If this lasts, check its disk.");
     }
 
+    private static Finding withoutVote(int id, Uuid lostDirectory) {
+        return Finding.of(Kind.CONTROLLER_AWAY, Subject.ofNode(id), "Controller " + id + " runs, but has no vote")
+                .because("It was formatted anew, and the list of voters has the id of its former folder.")
+                .remedy(
+                        "Remove that entry by the command below. Then run 'ottla kafka-metadata-quorum"
+                                + " --bootstrap-server HOST:PORT --command-config FILE add-controller' on node " + id
+                                + ", with the file of its settings:",
+                        "kafka-metadata-quorum",
+                        CONNECTION,
+                        "remove-controller",
+                        "--controller-id=" + id,
+                        "--controller-directory-id=" + lostDirectory);
+    }
+
     /** One finding at most, since a disk that hangs or a closed port also makes a broker look silent or down. */
     private static Optional<Finding> ofPresence(ClusterState state, Broker broker) {
-        return state.hangOf(broker.id()).map(words -> hangs(broker, words)).or(() -> switch (broker.presence()) {
-            case RUNNING -> unreached(state, broker);
-            case DOWN -> Optional.of(down(state, broker));
-            case SILENT -> Optional.of(silent(state, broker));
-        });
+        return state.hangOf(broker.id())
+                .map(words -> hangs(broker, words))
+                .or(() -> AddressRules.apply(state, broker))
+                .or(() -> switch (broker.presence()) {
+                    case RUNNING -> unreached(state, broker);
+                    case DOWN -> Optional.of(down(state, broker));
+                    case SILENT -> Optional.of(silent(state, broker));
+                });
     }
 
     private static Finding hangs(Broker broker, String words) {
@@ -93,11 +119,11 @@ final class NodeRules {
                         + ", and remove the obstacle."));
     }
 
-    private static String numbered(List<Broker> brokers) {
+    static String numbered(List<Broker> brokers) {
         return Words.numbered("broker", brokers.stream().map(Broker::id).toList());
     }
 
-    private static String at(Broker broker) {
+    static String at(Broker broker) {
         return broker.silence()
                 .map(silence -> " At " + broker.address() + ", " + silence.text() + ".")
                 .orElse("");
@@ -105,7 +131,7 @@ final class NodeRules {
 
     /** Advises a start only where the process may have ended. */
     private static String bringBack(Broker broker) {
-        if (broker.silence().isEmpty()) {
+        if (broker.silence().filter(one -> one.answersAt().isEmpty()).isEmpty()) {
             return broker.address().isEmpty() ? START : "It runs. Check its log, and that it reaches the controllers.";
         }
         return switch (broker.silence().get().type()) {
@@ -113,6 +139,7 @@ final class NodeRules {
             case TIMEOUT ->
                 "It is frozen or cut off, or still starts. Check its machine, its network and its log, and restart"
                         + " it if it hangs.";
+            case STRANGER -> "Stop the broker that has taken its address. " + START;
             case OTHER -> START + " If it runs, read its log.";
         };
     }
@@ -160,7 +187,7 @@ final class NodeRules {
                 && state.quorum().map(Quorum::isActive).orElse(true)) {
             return silent.because("Its heartbeats arrive, but its port is also out of reach of " + numbered(others)
                             + "." + at(broker))
-                    .remedy("Open that port in the firewall, or correct its advertised.listeners.");
+                    .remedy(OPEN_PORT);
         }
         long led = state.partitions().filter(one -> one.leader() == broker.id()).count();
         return silent.because("It counts as active, and leads " + some(led, "partition") + "." + at(broker))

@@ -9,12 +9,12 @@ import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.observe.status.sign.SignsField;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
-import io.ottla.broker.peer.client.KeptConnections;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
@@ -43,6 +43,7 @@ final class BrokerVisit {
     private static final int GROUPS_OF_REQUEST = 100;
 
     private final Entry.Member member;
+    private final Identities identities;
     private final ClientClock clock;
     private final Consumer<Gap> gaps;
 
@@ -50,6 +51,8 @@ final class BrokerVisit {
     private final Set<String> storedTopics = new TreeSet<>();
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<Commits> groups = new ArrayList<>();
+    private PeerAddress reachedAt;
+    private boolean hasAnswered;
     private List<Sign> signs = List.of();
     private boolean withholdsSigns;
     private Optional<Silence> silence = Optional.empty();
@@ -57,16 +60,39 @@ final class BrokerVisit {
     /** A group with its offsets. */
     record Commits(Groups.Listed group, List<GroupOffsets.Row> rows) {}
 
-    BrokerVisit(Entry.Member member, ClientClock clock, Consumer<Gap> gaps) {
+    BrokerVisit(Entry.Member member, Identities identities, ClientClock clock, Consumer<Gap> gaps) {
+        this.identities = identities;
+        this.reachedAt = member.address();
         this.member = member;
         this.clock = clock;
         this.gaps = gaps;
     }
 
-    /** A fenced broker is asked too: the way in which it fails tells why it is fenced. */
-    BrokerVisit run(KeptConnections.Dialer dialer, Survey.Purpose purpose) {
+    /**
+     * A fenced broker is asked too: the way in which it fails tells why it is fenced. The broker at which the survey
+     * began is asked there if its advertised address fails, as behind a forwarded port.
+     */
+    BrokerVisit run(Survey.Purpose purpose) {
+        PeerAddress entry = identities.entry().address();
+        silence = ask(member.address(), purpose);
+        if (hasAnswered || entry.isAt(member.address()) || !identities.isEntry(member.id())) {
+            return this;
+        }
+        if (ask(entry, purpose).isEmpty()) {
+            reachedAt = entry;
+            silence = silence.map(advertised -> advertised.butAnswersAt(entry.toString()));
+        }
+        return this;
+    }
+
+    /** Returns empty if the broker has answered. */
+    private Optional<Silence> ask(PeerAddress address, Survey.Purpose purpose) {
         boolean hasToldSigns = false;
-        try (BrokerConnection broker = dialer.connect(member.address())) {
+        try (BrokerConnection broker = identities.dialer().connect(address)) {
+            if (!identities.mayBe(member.id(), broker)) {
+                return Optional.of(Silence.ofStranger(identities.nameAt(address)));
+            }
+            hasAnswered = true;
             Optional<List<Sign>> told = SignsField.in(Nodes.ownFields(broker, SignsField.WANTED));
             hasToldSigns = told.isPresent();
             signs = told.orElseGet(() -> signsOf(broker));
@@ -81,10 +107,10 @@ final class BrokerVisit {
             if (e instanceof SocketTimeoutException && hasToldSigns && purpose == Survey.Purpose.STATUS) {
                 noteGap(Gap.Part.GROUPS, "data folders, groups and transactions", "it is busy, or a disk is slow");
             } else {
-                silence = Optional.of(Silence.of(e));
+                return Optional.of(Silence.of(e));
             }
         }
-        return this;
+        return Optional.empty();
     }
 
     /** Any broker shows the certificate of this listener. */
@@ -183,12 +209,14 @@ final class BrokerVisit {
         }
     }
 
+    /** The broker, with the address at which it has answered. */
     Entry.Member member() {
-        return member;
+        return new Entry.Member(member.id(), reachedAt, member.isFenced());
     }
 
     Broker broker() {
-        Presence answering = silence.isEmpty() ? Presence.RUNNING : Presence.SILENT;
+        boolean isSilent = silence.filter(one -> one.answersAt().isEmpty()).isPresent();
+        Presence answering = isSilent ? Presence.SILENT : Presence.RUNNING;
         Presence presence = member.isFenced() ? Presence.DOWN : answering;
         return new Broker(member.id(), member.address().toString(), presence, silence, List.copyOf(folders), signs);
     }

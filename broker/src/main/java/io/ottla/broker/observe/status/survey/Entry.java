@@ -2,6 +2,7 @@ package io.ottla.broker.observe.status.survey;
 
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.wire.api.ApiKey;
@@ -14,16 +15,17 @@ import java.util.List;
  *
  * @param members by rising id
  */
-public record Entry(PeerAddress address, List<Member> members) {
+public record Entry(PeerAddress address, String clusterId, List<Member> members) {
     public record Member(int id, PeerAddress address, boolean isFenced) {}
 
     public static Entry ask(PeerAddress address, BrokerConnection broker) throws IOException {
         if (broker.offered(ApiKey.METADATA).isEmpty()) {
-            throw new IOException("this is a controller's port, and the command needs a broker's");
+            throw new MissingApiException("this is a controller's port, and the command needs a broker's");
         }
         var registered = Nodes.registered(broker, false).orThrow(Reply::reason);
         return new Entry(
                 address,
+                registered.clusterId(),
                 registered.brokers().stream()
                         .map(one -> new Member(one.brokerId(), new PeerAddress(one.host(), one.port()), one.isFenced()))
                         .sorted(Comparator.comparingInt(Member::id))

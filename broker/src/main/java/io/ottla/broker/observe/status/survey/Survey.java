@@ -12,6 +12,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.KeptConnections;
+import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
@@ -87,8 +88,11 @@ public final class Survey {
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
             Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(() -> moves(quorum));
             Future<Boolean> hidesTransactions = threads.submit(() -> purpose == Purpose.STATUS && hidesTransactions());
+            Identities identities = new Identities(dialer, entry);
             List<BrokerVisit> visits = all(
-                    threads, entry.members(), member -> new BrokerVisit(member, clock, gaps::add).run(dialer, purpose));
+                    threads,
+                    entry.members(),
+                    member -> new BrokerVisit(member, identities, clock, gaps::add).run(purpose));
             TopicSurvey listed = resultOf(described);
             List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
             noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
@@ -111,6 +115,8 @@ public final class Survey {
                     gaps.stream()
                             .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
                             .toList());
+        } catch (MissingApiException tooOld) {
+            throw tooOld;
         } catch (IOException | MalformedMessage e) {
             throw new IOException("the broker at " + entry.address() + " has stopped answering: " + e.getMessage(), e);
         }
@@ -132,7 +138,9 @@ public final class Survey {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
+            throw e.getCause() instanceof IOException failure
+                    ? failure
+                    : new IOException(e.getCause().getMessage(), e.getCause());
         }
     }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class AgreedReplicasTest {
     private static final int TIMEOUT_MS = 30_000;
+    private static final String CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qg";
 
     private static BrokerConnection connect(PeerAddress address) throws IOException {
         return BrokerConnection.plain(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MS);
@@ -32,6 +33,7 @@ class AgreedReplicasTest {
         return Ottla.start(Settings.builder()
                 .listen("localhost", 0)
                 .temporaryData()
+                .newClusterId(CLUSTER_ID)
                 .set("node.id", Integer.toString(id))
                 .build());
     }
@@ -47,7 +49,7 @@ class AgreedReplicasTest {
     }
 
     private static List<Integer> inSync(Entry.Member... members) throws Exception {
-        Entry entry = new Entry(members[0].address(), List.of(members));
+        Entry entry = new Entry(members[0].address(), CLUSTER_ID, List.of(members));
         return new Survey(AgreedReplicasTest::connect, entry, Survey.Purpose.STOP, ClientClock.REAL)
                 .take()
                 .partitions()

@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,8 +53,14 @@ class UntoldMovesTest {
             Thread.startVirtualThread(() -> relay(door, at, failures));
             return BrokerConnection.plain((InetSocketAddress) door.getLocalSocketAddress(), 30_000);
         };
-        Entry entry = new Entry(address, List.of(new Entry.Member(1, address, false)));
+        Entry entry = entryOf(dialer, address);
         return new Survey(dialer, entry, purpose, ClientClock.REAL).take();
+    }
+
+    private static Entry entryOf(KeptConnections.Dialer dialer, PeerAddress address) throws IOException {
+        try (BrokerConnection broker = dialer.connect(address)) {
+            return Entry.ask(address, broker);
+        }
     }
 
     /** Serves one connection, and closes it at each of the first questions for the moves. */
