@@ -77,6 +77,30 @@ class OtherSourcesTest {
     }
 
     @Test
+    void whatLooksLikeAGapIsShownAndStillCopiedBeforeAPromotion() throws Exception {
+        hideAllRecords();
+        proxy.records = UnaryOperator.identity();
+
+        assertThat(promoteAndRead()).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void aPromotionSkipsAGapAndSaysSo() throws Exception {
+        hideAllRecords();
+
+        assertThat(sites.succeed("promote", "old", "--quiet-seconds", "1"))
+                .contains("Note: table skips 3 offsets at its end");
+        assertThat(sites.mirror.send(TOPIC, "own")).isEqualTo(3);
+    }
+
+    private void hideAllRecords() throws Exception {
+        proxy.records = any -> ByteBuffer.allocate(0);
+        proxy.findsNoTimestamp = true;
+        start("compact");
+        Await.until(() -> sites.succeed("status").contains("the source sends no records for 3 offsets at its end"));
+    }
+
+    @Test
     void aSourceThatBuildsItsBatchesAnewIsCopiedAcrossACutConnection() throws Exception {
         proxy.records = OtherSourcesTest::asOneBatch;
         start("delete");

@@ -12,6 +12,7 @@ import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ApiMessages;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.ListOffsetsResponse;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,6 +36,9 @@ final class SourceProxy implements AutoCloseable {
 
     /** Changes the records of each partition that has some in an answer. */
     volatile UnaryOperator<ByteBuffer> records = UnaryOperator.identity();
+
+    /** True if a search by timestamp finds nothing. */
+    volatile boolean findsNoTimestamp;
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Queue<Socket> open = new ConcurrentLinkedQueue<>();
@@ -95,6 +99,12 @@ final class SourceProxy implements AutoCloseable {
                     .forEach(range -> range.maxVersion(FETCH_VERSION_MAX));
         } else if (answer instanceof FetchResponse fetched) {
             fetched.responses().forEach(topic -> topic.partitions().forEach(this::change));
+        } else if (answer instanceof ListOffsetsResponse listed && findsNoTimestamp) {
+            // The answers for a log's start and end have no timestamp.
+            listed.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(found -> found.timestamp() >= 0)
+                    .forEach(found -> found.timestamp(-1).offset(-1));
         }
         return Encoder.frame(header, headerVersion, answer, version, ByteBuffer::allocate)
                 .bytes();

@@ -66,7 +66,8 @@ class OldKafkaTest {
         }
 
         MirrorCommand.succeed(mirror, "start", "old", "--topics", ".*");
-        MirrorCommand.succeed(mirror, "promote", "old", "--quiet-seconds", "1");
+        assertThat(MirrorCommand.succeed(mirror, "promote", "old", "--quiet-seconds", "1"))
+                .contains("table skips 9 offsets at its end");
 
         for (String topic : topics) {
             assertThat(read(mirror, topic)).as(topic).isNotEmpty().isEqualTo(read(source, topic));

@@ -154,8 +154,7 @@ public final class MirrorStatus {
         if (missed > 0) {
             return "the source deleted " + Words.some(missed, "offset") + " before they were copied";
         }
-        long skipped =
-                reports.stream().mapToLong(PartitionReport::skippedOffsets).sum();
+        long skipped = MirrorSums.of(reports).skippedOffsets();
         if (skipped > 0) {
             return "the source sends no records for " + Words.some(skipped, "offset")
                     + " at its end, which a promotion skips";

@@ -36,6 +36,12 @@ final class StockLines {
             remarks.add(
                     "the source deleted " + Words.some(missed, "offset") + " of " + topic + " before they were copied");
         }
+        long skipped = MirrorSums.of(reports).skippedOffsets();
+        if (skipped > 0) {
+            remarks.add(
+                    topic + " skips " + Words.some(skipped, "offset")
+                            + " at its end, for which the source sends no records. Compaction leaves such a gap before Kafka 4.0");
+        }
         return remarks;
     }
 

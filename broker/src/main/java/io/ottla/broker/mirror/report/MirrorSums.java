@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param lagMs the longest lag
  */
-public record MirrorSums(int partitions, int stopped, long lagRecords, long lagMs, long missedOffsets) {
+public record MirrorSums(
+        int partitions, int stopped, long lagRecords, long lagMs, long missedOffsets, long skippedOffsets) {
     public static MirrorSums of(Collection<PartitionReport> all) {
         List<PartitionReport> running =
                 all.stream().filter(one -> one.stopped().isEmpty()).toList();
@@ -17,6 +18,7 @@ public record MirrorSums(int partitions, int stopped, long lagRecords, long lagM
                 all.size() - running.size(),
                 running.stream().mapToLong(PartitionReport::lagRecords).sum(),
                 running.stream().mapToLong(PartitionReport::lagMs).max().orElse(0),
-                all.stream().mapToLong(PartitionReport::missedOffsets).sum());
+                all.stream().mapToLong(PartitionReport::missedOffsets).sum(),
+                all.stream().mapToLong(PartitionReport::skippedOffsets).sum());
     }
 }
