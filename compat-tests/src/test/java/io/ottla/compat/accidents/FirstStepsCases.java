@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstStepsCases {
     private static final String STATUS = "ottla status --ignore disk-fills";
 
-    private final Patience patience = new Patience(Duration.ofSeconds(120));
+    private final Patience patience = new Patience(Duration.ofMinutes(2));
 
     @TempDir
     private Path folder;

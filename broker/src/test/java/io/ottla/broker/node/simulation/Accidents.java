@@ -44,6 +44,7 @@ final class Accidents {
         LOAD(1),
         SILENCE(1),
         BLOCKED_PORT(2),
+        WRONG_MTU(2),
         FULL_DISK(1),
         HUNG_SHARD(1),
         CRAWLING_DISKS(1),
@@ -94,6 +95,7 @@ final class Accidents {
             case LOAD -> load();
             case SILENCE -> silence();
             case BLOCKED_PORT -> new LinkFaults(cluster).accident(victim.id);
+            case WRONG_MTU -> new LinkFaults(cluster).wrongMtu(victim.id);
             case FULL_DISK -> fillDisk();
             case HUNG_SHARD -> hangShard();
             case CRAWLING_DISKS -> crawl();
