@@ -141,6 +141,19 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
+          <execution>
+            <id>collect-meta-schemas</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>com.networknt</includeGroupIds>
+              <includes>draft*/**</includes>
+              <outputDirectory>${project.build.outputDirectory}/io/ottla/formats/json/link</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- The jar is made before the tests. Otherwise "mvn test" would give other modules the classes without their libraries. -->

@@ -6,6 +6,7 @@
  *                                                                        └──► check: records, by networknt
  * </pre>
  *
- * Only {@code link} sees addresses, and it looks them up among the given texts. So nothing is ever loaded.
+ * Only {@code link} sees addresses, and it looks them up among the given texts and the schemas of the drafts. So
+ * nothing is ever loaded from outside.
  */
 package io.ottla.formats.json;

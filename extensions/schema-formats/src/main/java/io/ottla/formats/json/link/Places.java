@@ -16,7 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The subschemas of a schema and its imports, with their addresses and anchors. A reference can reach nothing else. */
+/** The subschemas of a schema and its imports, with their addresses and anchors. A reference can reach only
+ * these, and the {@link MetaSchemas}.
+ */
 final class Places {
     private static final int RESOURCE_BYTES = 400;
     private static final int PLACE_BYTES = 150;
@@ -26,6 +28,7 @@ final class Places {
     private final Map<String, Resource> importsByAddress = new HashMap<>();
     private final Map<String, Resource> byId = new HashMap<>();
 
+    private final Map<String, Optional<Resource>> metaSchemas = new HashMap<>();
     private final List<Resource> imports = new ArrayList<>();
     private final Footprint footprint;
     private final Resource top;
@@ -80,7 +83,16 @@ final class Places {
                         byId.get(address))
                 .filter(Objects::nonNull)
                 .flatMap(resource -> findIn(resource, fragment).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> metaSchemaAt(address).flatMap(resource -> findIn(resource, fragment)));
+    }
+
+    /** A meta-schema joins the places at its first use. */
+    private Optional<Resource> metaSchemaAt(String address) {
+        return metaSchemas.computeIfAbsent(
+                address,
+                unused -> MetaSchemas.at(address, footprint)
+                        .map(json -> addDocument(new Document(Optional.of(address)), json, address, Draft.UNSTATED)));
     }
 
     private Optional<JsonNode> findIn(Resource resource, String fragment) {
