@@ -1,5 +1,5 @@
 /**
- * Protocol Buffers as a format of schemas, in the syntaxes proto2 and proto3.
+ * Protocol Buffers as a format of schemas, in the syntaxes proto2 and proto3, and the editions 2023 and 2024.
  *
  * <pre>
  *   text ── syntax ──► draft ── link ──► descriptor ──┬─ print ───► text

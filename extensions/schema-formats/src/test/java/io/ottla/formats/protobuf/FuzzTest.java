@@ -44,10 +44,11 @@ class FuzzTest {
     @Test
     @Seeded(200)
     void aDamagedTextIsRefusedOrPrintsAsItself(Seeds seeds) throws Exception {
-        List<String> samples = List.of(Protos.resource("proto2.proto"), Protos.resource("proto3.proto"));
+        List<String> samples = List.of(
+                Protos.resource("proto2.proto"), Protos.resource("proto3.proto"), Protos.resource("editions.proto"));
         long accepted = seeds.sum(seed -> {
             Random random = Protos.random(seed);
-            String text = random.nextInt(4) == 0 ? RandomFile.text(random) : samples.get(random.nextInt(2));
+            String text = random.nextInt(4) == 0 ? RandomFile.text(random) : pick(samples, random);
             List<String> tokens =
                     TOKEN.matcher(text).results().map(match -> match.group()).toList();
             int count = 0;
@@ -62,7 +63,8 @@ class FuzzTest {
     @Test
     @Seeded(200)
     void aDamagedDescriptorIsRefusedOrPrintsAsItself(Seeds seeds) throws Exception {
-        List<String> samples = List.of(Protos.resource("proto2.base64"), Protos.resource("proto3.base64"));
+        List<String> samples = List.of(
+                Protos.resource("proto2.base64"), Protos.resource("proto3.base64"), Protos.resource("editions.base64"));
         seeds.forEach(seed -> {
             Random random = Protos.random(seed);
             byte[] sample = Base64.getMimeDecoder().decode(pick(samples, random));

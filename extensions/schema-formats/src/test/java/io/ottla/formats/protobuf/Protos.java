@@ -32,9 +32,9 @@ final class Protos {
                 .parse(new Source(text, List.of(imports)), Strictness.LENIENT, Footprint.unlimited());
     }
 
-    /** A line of a table begins with 3 or 2, for its syntax. */
+    /** A line of a table begins with its syntax: 2, 3, or the year of an edition. */
     static String withSyntax(String line) {
-        return line.replaceFirst("^([23]) ", "syntax = 'proto$1'; ");
+        return line.replaceFirst("^([23]) ", "syntax = 'proto$1'; ").replaceFirst("^(20\\d\\d) ", "edition = '$1'; ");
     }
 
     static String serialized(ParsedSchema schema) {

@@ -21,7 +21,8 @@ class RefusalTest {
             // nothing                              | it is empty
             hello                                   | it is neither the text of a .proto file nor a FileDescriptorProto
             {"type": "record"}                      | line 1: expected message, enum, extend, service, option, import or
-            ~edition = '2023';                      | line 2: editions are not supported
+            ~edition = '2022';                      | line 2: the edition must be "2023" or "2024", but is "2022"
+            2023 message A { optional bool a = 1; } | line 1: a field of an edition cannot be optional or required
             syntax = 'proto4';                      | line 1: the syntax must be "proto3" or "proto2", but is "proto4"
             package p;~syntax = 'proto3';           | line 2: the syntax must be the first statement
             package p;~package q;                   | line 2: the file has a package already
@@ -68,6 +69,9 @@ class RefusalTest {
             3 enum E {~ A = 1; }                        | line 2: E.A is the first value, so proto3 requires the number 0
             3 enum E { A = 0;~ B = 0; }                 | line 2: E.B has the number of another value
             3 enum E { A = 0; B = 1; reserved 1; }      | line 1: E.B has a reserved number
+            3 enum E { A = 0; }~enum F { A = 0; }       | line 2: F.A has the name of E.A. A value shares the scope of its enum
+            3 message A { bool a_b = 1;~ bool aB = 2; } | line 2: A.aB has the name "aB" in JSON, as a_b has
+            3 enum E { E_A = 0; A = 1; }                | line 1: E.A has the name of E_A
             3 enum E { A = 0; reserved 'A'; }           | line 1: E.A has a reserved name
             2 message A { option message_set_wire_format = true; } | line 1: A is a MessageSet
             3 ~option java_pakage = 'a';                | line 2: the option java_pakage is unknown here
@@ -88,7 +92,7 @@ class RefusalTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            syntax: 'editions' edition: EDITION_2023        | editions are not supported
+            syntax: 'editions' edition: EDITION_LEGACY      | its descriptor must have the syntax
             message_type { name: 'A {} message B' }         | in its descriptor, "A {} message B" is not a name
             package: 'a;b'                                  | in its descriptor, "a;b" is not a name
             message_type { name: 'A' field { name: 'a' number: 1 } } | in its descriptor, A.a has no type

@@ -114,7 +114,7 @@ final class Findings {
             return "map<" + Names.ofType(entry.findFieldByNumber(Maps.KEY)) + ", "
                     + Names.ofType(entry.findFieldByNumber(Maps.VALUE)) + ">";
         }
-        return (Fields.isGroup(field) ? "group " : "") + Names.ofType(field);
+        return (Fields.isGroup(field) ? "group " : Fields.isDelimited(field) ? "delimited " : "") + Names.ofType(field);
     }
 
     private void add(GenericDescriptor declaration, String problem, String remedy) {

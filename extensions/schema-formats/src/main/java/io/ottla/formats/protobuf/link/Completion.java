@@ -28,6 +28,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.ottla.formats.protobuf.model.Budget;
+import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.List;
@@ -125,8 +126,10 @@ final class Completion {
 
     private FieldDescriptorProto field(FieldDescriptor field, String scope)
             throws InvalidSchemaException, InvalidProtocolBufferException {
-        FieldDescriptorProto.Builder copy =
-                field.toProto().toBuilder().setType(field.getType().toProto());
+        // In an edition, only a feature says that a message is delimited.
+        FieldDescriptor.Type type =
+                Fields.isMessage(field) && !Fields.isGroup(field) ? FieldDescriptor.Type.MESSAGE : field.getType();
+        FieldDescriptorProto.Builder copy = field.toProto().toBuilder().setType(type.toProto());
         if (copy.hasTypeName()) {
             copy.setTypeName(absolute(Names.ofType(field)));
         }

@@ -2,14 +2,15 @@ package io.ottla.formats.protobuf.link;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldOptions.OptionTargetType;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
-import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.ottla.formats.protobuf.model.Fields;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.syntax.Draft;
 import io.ottla.formats.protobuf.syntax.Range;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -21,25 +22,28 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The rules for a new schema that protoc has and protobuf-java lacks. Rules that only protect generated code are left
- * out, since schemas that are made at run time break them: those on names in JSON, and on values of sibling enums.
- */
+/** The rules for a new schema that protoc has and protobuf-java lacks, with {@link NameRules} and {@link FeatureRules}. */
 final class Rules {
     private static final Range FOR_PROTOBUF = new Range(19_000, 19_999);
 
     private final Draft draft;
     private final FileDescriptor file;
     private final boolean isProto3;
+    private final NameRules names;
+    private final FeatureRules features;
 
     Rules(Draft draft, FileDescriptor file) {
         this.draft = draft;
         this.file = file;
         isProto3 = Fields.isProto3(file);
+        names = new NameRules(draft, file);
+        features = new FeatureRules(draft, Syntax.of(file));
     }
 
     void check() throws InvalidSchemaException {
+        features.check(file);
         scope(file.getMessageTypes(), file.getEnumTypes(), file.getExtensions());
+        names.checkScopes();
     }
 
     private void scope(List<Descriptor> messages, List<EnumDescriptor> enums, List<FieldDescriptor> extensions)
@@ -73,13 +77,8 @@ final class Rules {
                     field,
                     "has the number " + field.getNumber() + ", which is reserved or left to extensions");
         }
-        Set<String> oneofs = new HashSet<>();
-        for (OneofDescriptor oneof : message.getRealOneofs()) {
-            forbid(
-                    !oneofs.add(oneof.getName()) || message.findFieldByName(oneof.getName()) != null,
-                    oneof,
-                    "is defined twice");
-        }
+        names.checkJsonNames(message);
+        features.check(message, proto.getOptions().getFeatures(), OptionTargetType.TARGET_TYPE_MESSAGE);
     }
 
     private void field(FieldDescriptor field) throws InvalidSchemaException {
@@ -92,12 +91,25 @@ final class Rules {
             forbid(field.hasDefaultValue(), field, "has a default, which proto3 does not allow");
             forbid(Fields.isGroup(field), field, "is a group, which proto3 does not allow");
         }
+        if (field.getType() == FieldDescriptor.Type.ENUM && field.getEnumType().isClosed()) {
+            forbid(isProto3 && !field.isExtension(), field, "has a closed enum, which proto3 does not allow");
+            forbid(
+                    !field.isRepeated() && !field.hasPresence(),
+                    field,
+                    "has a closed enum, so it needs explicit presence");
+        }
+        features.check(field);
     }
 
     private void enumeration(EnumDescriptor enumeration) throws InvalidSchemaException {
         EnumDescriptorProto proto = enumeration.toProto();
         EnumValueDescriptor first = enumeration.getValues().getFirst();
-        forbid(isProto3 && first.getNumber() != 0, first, "is the first value, so proto3 requires the number 0");
+        forbid(
+                !enumeration.isClosed() && first.getNumber() != 0,
+                first,
+                "is the first value, so " + (isProto3 ? "proto3" : "an open enum") + " requires the number 0");
+        names.checkShortNames(enumeration);
+        features.check(enumeration, proto.getOptions().getFeatures(), OptionTargetType.TARGET_TYPE_ENUM);
         NavigableMap<Integer, Range> reserved = disjoint(enumeration, Range.reservedIn(proto));
         Set<String> reservedNames = new HashSet<>(proto.getReservedNameList());
         Set<Integer> numbers = new HashSet<>();

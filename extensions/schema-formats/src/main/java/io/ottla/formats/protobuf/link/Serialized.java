@@ -5,14 +5,13 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.formats.protobuf.syntax.FileParser;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
 import java.io.IOException;
 import java.util.Base64;
-import java.util.List;
 
 /** A file's descriptor in Base64, as the clients for Python and JavaScript send and read it. */
 public final class Serialized {
@@ -33,11 +32,9 @@ public final class Serialized {
 
     static FileDescriptorProto read(String text, Budget budget) throws InvalidSchemaException {
         FileDescriptorProto file = decode(text, budget);
-        if (file.hasEdition() || file.getSyntax().equals("editions")) {
-            throw new InvalidSchemaException(FileParser.NO_EDITIONS);
-        }
-        if (!List.of("", "proto2", "proto3").contains(file.getSyntax())) {
-            throw new InvalidSchemaException("the syntax of its descriptor must be \"proto3\" or \"proto2\"");
+        if (Syntax.in(file).isEmpty()) {
+            throw new InvalidSchemaException(
+                    "its descriptor must have the syntax proto3 or proto2, or the edition 2023 or 2024");
         }
         if (file.getUnknownFields().getSerializedSize() == file.getSerializedSize()) {
             throw neither();

@@ -32,7 +32,7 @@ final class WireWriter {
     }
 
     WireWriter message(FieldDescriptor field, ByteString fields) {
-        if (Fields.isGroup(field)) {
+        if (Fields.isDelimited(field)) {
             tag(field.getNumber(), WireFormat.WIRETYPE_START_GROUP);
             append(fields);
             tag(field.getNumber(), WireFormat.WIRETYPE_END_GROUP);

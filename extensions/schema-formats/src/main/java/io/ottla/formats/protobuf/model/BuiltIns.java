@@ -17,6 +17,7 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
+import com.google.protobuf.compiler.PluginProtos;
 import com.google.type.CalendarPeriodProto;
 import com.google.type.ColorProto;
 import com.google.type.DateProto;
@@ -53,6 +54,7 @@ public final class BuiltIns {
                 switch (path) {
                     case "google/protobuf/any.proto" -> AnyProto.getDescriptor();
                     case "google/protobuf/api.proto" -> ApiProto.getDescriptor();
+                    case "google/protobuf/compiler/plugin.proto" -> PluginProtos.getDescriptor();
                     case "google/protobuf/descriptor.proto" -> DescriptorProtos.getDescriptor();
                     case "google/protobuf/duration.proto" -> DurationProto.getDescriptor();
                     case "google/protobuf/empty.proto" -> EmptyProto.getDescriptor();
@@ -82,7 +84,7 @@ public final class BuiltIns {
                     case "confluent/meta.proto" -> META;
                     // Java's client has the first path, and Python's the second.
                     case "confluent/type/decimal.proto", "confluent/types/decimal.proto" -> decimal(path);
-                    default -> null;
+                    default -> LanguageFeatures.find(path).orElse(null);
                 });
     }
 
@@ -124,15 +126,15 @@ public final class BuiltIns {
                 .setSyntax("proto3");
     }
 
-    private static FieldDescriptorProto.Builder scalar(String name, int number, FieldDescriptor.Type type) {
+    static FieldDescriptorProto.Builder scalar(String name, int number, FieldDescriptor.Type type) {
         return FieldDescriptorProto.newBuilder().setName(name).setNumber(number).setType(type.toProto());
     }
 
-    private static FieldDescriptorProto.Builder message(String name, int number, String type) {
+    static FieldDescriptorProto.Builder message(String name, int number, String type) {
         return scalar(name, number, FieldDescriptor.Type.MESSAGE).setTypeName(type);
     }
 
-    private static FileDescriptor build(FileDescriptorProto.Builder file, FileDescriptor... imports) {
+    static FileDescriptor build(FileDescriptorProto.Builder file, FileDescriptor... imports) {
         try {
             return FileDescriptor.buildFrom(file.build(), imports);
         } catch (DescriptorValidationException invalid) {

@@ -13,7 +13,17 @@ public final class Fields {
         return file.toProto().getSyntax().equals("proto3");
     }
 
+    public static boolean isOfEdition(FieldDescriptor field) {
+        return field.getFile().toProto().hasEdition();
+    }
+
+    /** Tells if the field is written with the word {@code group}, and so declares its message. */
     public static boolean isGroup(FieldDescriptor field) {
+        return isDelimited(field) && !isOfEdition(field);
+    }
+
+    /** Tells if tags enclose the field's message on the wire, in place of a length. */
+    public static boolean isDelimited(FieldDescriptor field) {
         return field.getType() == FieldDescriptor.Type.GROUP;
     }
 
@@ -25,6 +35,9 @@ public final class Fields {
     public static String label(FieldDescriptor field) {
         if (field.isRepeated()) {
             return "repeated";
+        }
+        if (isOfEdition(field)) {
+            return "";
         }
         if (field.isRequired()) {
             return "required";

@@ -43,19 +43,27 @@ public final class Symbols {
         return new Symbols(List.of());
     }
 
-    /** The symbols that a file's text can name. Confluent's options need no import. */
+    /** The symbols that a file's text can name. Confluent's options and the features of languages need no import. */
     public static Symbols visibleIn(FileDescriptor file) {
         Set<FileDescriptor> files = new LinkedHashSet<>(List.of(file));
         file.getDependencies().forEach(one -> collect(one, FileDescriptor::getPublicDependencies, files));
         files.add(BuiltIns.confluentMeta());
+        if (Syntax.of(file).isEdition()) {
+            files.addAll(LanguageFeatures.all());
+        }
         return new Symbols(files);
     }
 
     /** The symbols that a record can use. */
     public static Symbols reachableFrom(FileDescriptor file) {
+        return new Symbols(withImports(file));
+    }
+
+    /** The file, and then all that it imports, directly or through others. */
+    public static Set<FileDescriptor> withImports(FileDescriptor file) {
         Set<FileDescriptor> files = new LinkedHashSet<>();
         collect(file, FileDescriptor::getDependencies, files);
-        return new Symbols(files);
+        return files;
     }
 
     private static void collect(

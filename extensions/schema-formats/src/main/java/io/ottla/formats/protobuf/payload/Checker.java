@@ -22,7 +22,7 @@ final class Checker {
         this.checksValues = checksValues;
     }
 
-    /** Also demands the required fields, and UTF-8 where Java's runtime does: in the strings of proto3 and of maps. */
+    /** Also demands the required fields, and UTF-8 where Java's runtime does: in proto3, in maps, and by features. */
     static Checker ofRecord(Cursor in) {
         return new Checker(in, true);
     }

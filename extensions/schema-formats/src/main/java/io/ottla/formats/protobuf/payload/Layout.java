@@ -46,7 +46,9 @@ final class Layout {
             isPackable = field.isPackable();
             isMessage = Fields.isMessage(field);
             needsUtf8 = field.getType() == FieldDescriptor.Type.STRING
-                    && (Fields.isProto3(field.getFile()) || Maps.isEntry(field.getContainingType()));
+                    && (Fields.isOfEdition(field)
+                            ? field.needsUtf8Check()
+                            : Fields.isProto3(field.getFile()) || Maps.isEntry(field.getContainingType()));
         }
 
         Layout inner() {

@@ -1,6 +1,7 @@
 package io.ottla.formats.protobuf.print;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.FeatureSet;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
@@ -82,11 +83,14 @@ final class OptionPrinter {
 
     private static List<Occurrences> kept(Decoded message) throws UndecodableException {
         return message.fields().values().stream()
-                .filter(values -> values.field()
-                        .filter(field -> field.toProto().getOptions().getRetention()
-                                != FieldOptions.OptionRetention.RETENTION_SOURCE)
-                        .isPresent())
+                .filter(values -> values.field().filter(OptionPrinter::isKept).isPresent())
                 .toList();
+    }
+
+    /** A feature for the source stays, since protoc may refuse the text without it. */
+    private static boolean isKept(FieldDescriptor field) {
+        return field.getContainingType() == FeatureSet.getDescriptor()
+                || field.toProto().getOptions().getRetention() != FieldOptions.OptionRetention.RETENTION_SOURCE;
     }
 
     private List<String> values(FieldDescriptor field, Occurrences values) throws UndecodableException {

@@ -3,6 +3,7 @@ package io.ottla.formats.protobuf.print;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -17,6 +18,7 @@ import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Symbols;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.print.Page.Section;
 import io.ottla.formats.protobuf.syntax.Range;
 import io.ottla.schemas.format.InvalidSchemaException;
@@ -38,6 +40,7 @@ public final class Printer {
     private static final Comparator<GenericDescriptor> BY_NAME = Comparator.comparing(GenericDescriptor::getName);
 
     private final Page page = new Page();
+    private final Syntax syntax;
     private final Style style;
     private final Spelling spelling;
     private final OptionPrinter options;
@@ -45,8 +48,9 @@ public final class Printer {
 
     private Printer(FileDescriptor file, Style style) {
         Symbols symbols = Symbols.visibleIn(file);
+        syntax = Syntax.of(file);
         this.style = style;
-        spelling = new Spelling(symbols, file.getPackage(), style);
+        spelling = new Spelling(symbols, file, style);
         options = new OptionPrinter(symbols, spelling, style);
         fields = new FieldPrinter(spelling, options);
     }
@@ -60,7 +64,7 @@ public final class Printer {
 
     private void file(FileDescriptor file) throws InvalidSchemaException {
         String scope = file.getPackage();
-        page.line(Section.HEAD, "syntax = " + (Fields.isProto3(file) ? "\"proto3\";" : "\"proto2\";"));
+        page.line(Section.HEAD, syntax.statement());
         if (!scope.isEmpty()) {
             page.line(Section.HEAD, "package " + scope + ";");
         }
@@ -87,6 +91,8 @@ public final class Printer {
         }
         byModifier.forEach((modifier, paths) -> style.arrange(paths, Comparator.naturalOrder())
                 .forEach(path -> page.line(Section.IMPORTS, "import " + modifier + Literals.quoted(path) + ";")));
+        style.arrange(file.getOptionDependencyList(), Comparator.naturalOrder())
+                .forEach(path -> page.line(Section.IMPORTS, "import option " + Literals.quoted(path) + ";"));
     }
 
     private void optionLines(Message declared, String scope) throws InvalidSchemaException {
@@ -151,14 +157,22 @@ public final class Printer {
     private void addTypes(Agenda agenda, List<Descriptor> messages, List<EnumDescriptor> enums, Set<Integer> implied) {
         for (Descriptor message : messages) {
             if (!implied.contains(message.getIndex())) {
-                agenda.add(
-                        message.getIndex(),
-                        () -> page.block(Section.TYPES, "message " + message.getName(), () -> message(message)));
+                String head = wordOf(message.toProto().getVisibility()) + "message " + message.getName();
+                agenda.add(message.getIndex(), () -> page.block(Section.TYPES, head, () -> message(message)));
             }
         }
         for (EnumDescriptor type : style.arrange(enums, BY_NAME)) {
-            agenda.add(() -> page.block(Section.TYPES, "enum " + type.getName(), () -> enumeration(type)));
+            String head = wordOf(type.toProto().getVisibility()) + "enum " + type.getName();
+            agenda.add(() -> page.block(Section.TYPES, head, () -> enumeration(type)));
         }
+    }
+
+    private static String wordOf(SymbolVisibility visibility) {
+        return switch (visibility) {
+            case VISIBILITY_UNSET -> "";
+            case VISIBILITY_LOCAL -> "local ";
+            case VISIBILITY_EXPORT -> "export ";
+        };
     }
 
     /** Each group gets a block of its own, which can stand between any two messages. */
@@ -226,7 +240,8 @@ public final class Printer {
             page.line(Section.RESERVED, "reserved " + range.text(max) + ";");
         }
         for (String name : style.arrange(names, Comparator.naturalOrder())) {
-            page.line(Section.RESERVED, "reserved " + Literals.quoted(name) + ";");
+            boolean isBare = syntax.isEdition() && Names.isIdentifier(name);
+            page.line(Section.RESERVED, "reserved " + (isBare ? name : Literals.quoted(name)) + ";");
         }
     }
 

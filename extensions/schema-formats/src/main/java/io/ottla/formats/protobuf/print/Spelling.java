@@ -1,10 +1,13 @@
 package io.ottla.formats.protobuf.print;
 
+import com.google.protobuf.DescriptorProtos.Edition;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Symbols;
+import io.ottla.formats.protobuf.model.Syntax;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +25,13 @@ final class Spelling {
 
     private final Symbols symbols;
     private final String packageName;
+    private final boolean hasVisibility;
     private final Style style;
 
-    Spelling(Symbols symbols, String packageName, Style style) {
+    Spelling(Symbols symbols, FileDescriptor file, Style style) {
         this.symbols = symbols;
-        this.packageName = packageName;
+        packageName = file.getPackage();
+        hasVisibility = Syntax.of(file).has(Edition.EDITION_2024);
         this.style = style;
     }
 
@@ -46,13 +51,17 @@ final class Spelling {
                 shared = Names.parent(shared);
             }
             for (String name : List.of(Names.within(shared, fullName), fullName)) {
-                if (!KEYWORDS.contains(Names.firstPart(name))
+                if (!isKeyword(Names.firstPart(name))
                         && symbols.resolve(name, scope).equals(fullName)) {
                     return name;
                 }
             }
         }
         return "." + fullName;
+    }
+
+    private boolean isKeyword(String word) {
+        return KEYWORDS.contains(word) || (hasVisibility && (word.equals("export") || word.equals("local")));
     }
 
     /** Confluent's clients know their options by the full name, so it has a dot in front only where it must. */

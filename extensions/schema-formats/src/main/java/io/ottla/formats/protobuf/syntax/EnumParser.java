@@ -3,6 +3,7 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import io.ottla.formats.protobuf.model.Names;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.InvalidSchemaException;
 
 /** Reads enums. */
@@ -10,15 +11,17 @@ final class EnumParser {
     private final Tokens tokens;
     private final OptionParser options;
     private final Declarations declarations;
+    private final Syntax syntax;
 
-    EnumParser(Tokens tokens, Declarations declarations) {
+    EnumParser(Tokens tokens, Declarations declarations, Syntax syntax) {
+        this.syntax = syntax;
         this.tokens = tokens;
         this.declarations = declarations;
         options = new OptionParser(tokens);
     }
 
     /** Reads what follows the word {@code enum}. */
-    EnumDescriptorProto enumeration(String scope) throws InvalidSchemaException {
+    EnumDescriptorProto.Builder enumeration(String scope) throws InvalidSchemaException {
         EnumDescriptorProto.Builder type =
                 EnumDescriptorProto.newBuilder().setName(declarations.name(scope, "an enum"));
         String name = Names.join(scope, type.getName());
@@ -26,15 +29,15 @@ final class EnumParser {
             if (tokens.accept("option")) {
                 type.getOptionsBuilder().addUninterpretedOption(options.statement());
             } else if (tokens.accept("reserved")) {
-                for (Range range :
-                        Range.readReserved(tokens, Integer.MIN_VALUE, Integer.MAX_VALUE, type::addReservedName)) {
+                for (Range range : Range.readReserved(
+                        tokens, syntax, Integer.MIN_VALUE, Integer.MAX_VALUE, type::addReservedName)) {
                     type.addReservedRangeBuilder().setStart(range.first()).setEnd(range.last());
                 }
             } else {
                 type.addValue(value(name));
             }
         });
-        return type.build();
+        return type;
     }
 
     private EnumValueDescriptorProto value(String scope) throws InvalidSchemaException {

@@ -3,12 +3,14 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.TextFormat;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.Locale;
 import java.util.Map;
@@ -32,13 +34,13 @@ final class FieldParser {
 
     private final Tokens tokens;
     private final Declarations declarations;
-    private final boolean isProto3;
+    private final Syntax syntax;
     private final MessageParser groups;
 
-    FieldParser(Tokens tokens, Declarations declarations, boolean isProto3, MessageParser groups) {
+    FieldParser(Tokens tokens, Declarations declarations, Syntax syntax, MessageParser groups) {
         this.tokens = tokens;
         this.declarations = declarations;
-        this.isProto3 = isProto3;
+        this.syntax = syntax;
         this.groups = groups;
     }
 
@@ -47,6 +49,9 @@ final class FieldParser {
             throws InvalidSchemaException {
         FieldDescriptorProto.Builder field = FieldDescriptorProto.newBuilder();
         int line = tokens.line();
+        if (syntax.isEdition() && (tokens.isAt("optional") || tokens.isAt("required"))) {
+            throw tokens.fault("a field of an edition cannot be optional or required. Use features.field_presence");
+        }
         boolean hasLabel = label(field);
         if (hasLabel && place == Place.ONEOF) {
             throw Tokens.faultIn(line, "a field of a oneof cannot be optional, required or repeated");
@@ -57,7 +62,7 @@ final class FieldParser {
                 throw Tokens.faultIn(line, "a map cannot have a label, be in a oneof, or be an extension");
             }
             types.accept(map(scope, field));
-        } else if (!hasLabel && !isProto3 && place != Place.ONEOF) {
+        } else if (!hasLabel && syntax == Syntax.PROTO2 && place != Place.ONEOF) {
             throw Tokens.faultIn(
                     line,
                     "a field of proto2 begins with optional, required or repeated."
@@ -80,7 +85,7 @@ final class FieldParser {
             field.setLabel(FieldDescriptorProto.Label.LABEL_REQUIRED);
         } else if (!tokens.accept("optional")) {
             return false;
-        } else if (isProto3) {
+        } else if (syntax == Syntax.PROTO3) {
             field.setProto3Optional(true);
         }
         return true;
@@ -110,10 +115,26 @@ final class FieldParser {
         setType(entry.addFieldBuilder(), keyType).setName("key").setNumber(Maps.KEY);
         setType(entry.addFieldBuilder(), valueType).setName("value").setNumber(Maps.VALUE);
         entry.getFieldBuilderList().forEach(part -> part.setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL));
+        passFeatures(field, entry);
         return entry.build();
     }
 
+    /** The features of a map are meant for its key and value, which inherit only from their message. */
+    private void passFeatures(FieldDescriptorProto.Builder map, DescriptorProto.Builder entry)
+            throws InvalidSchemaException {
+        for (UninterpretedOption carrier : map.getOptions().getUninterpretedOptionList()) {
+            if (syntax.isEdition() && Option.of(carrier).path().getFirst().equals("features")) {
+                declarations.countCopy(carrier.getSerializedSize());
+                entry.getFieldBuilderList()
+                        .forEach(part -> part.getOptionsBuilder().addUninterpretedOption(carrier));
+            }
+        }
+    }
+
     private DescriptorProto group(String scope, FieldDescriptorProto.Builder field) throws InvalidSchemaException {
+        if (syntax.isEdition()) {
+            throw tokens.fault("an edition has no groups. Use a message, with features.message_encoding = DELIMITED");
+        }
         int line = tokens.line();
         String name = declarations.name(scope, "a group");
         if (!Character.isUpperCase(name.charAt(0))) {

@@ -1,25 +1,31 @@
 package io.ottla.formats.protobuf.syntax;
 
+import com.google.protobuf.DescriptorProtos.Edition;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Literals;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.InvalidSchemaException;
 
 /** Reads the statements at the top of a file, and its services. */
 public final class FileParser {
-    public static final String NO_EDITIONS = "editions are not supported. Use the syntax \"proto3\" or \"proto2\"";
 
     private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
     private final Tokens tokens;
     private final OptionParser options;
     private final Declarations declarations;
+    private final Syntax syntax;
 
     private FileParser(String text, Budget budget) throws InvalidSchemaException {
         tokens = new Tokens(text, budget);
         options = new OptionParser(tokens);
         declarations = new Declarations(tokens, budget);
+        if (tokens.isAt(Lexer.Kind.END)) {
+            throw new InvalidSchemaException("it is empty");
+        }
+        syntax = firstStatement();
     }
 
     public static Draft parse(String text, Budget budget) throws InvalidSchemaException {
@@ -27,40 +33,35 @@ public final class FileParser {
     }
 
     private Draft file() throws InvalidSchemaException {
-        if (tokens.isAt(Lexer.Kind.END)) {
-            throw new InvalidSchemaException("it is empty");
-        }
-        if (tokens.accept("syntax")) {
-            syntax();
-        }
-        MessageParser messages = new MessageParser(tokens, declarations, file.hasSyntax());
+        syntax.putInto(file);
+        MessageParser messages = new MessageParser(tokens, declarations, syntax);
         while (!tokens.isAt(Lexer.Kind.END)) {
-            if (!tokens.accept(";")) {
+            if (!tokens.accept(";") && !messages.acceptType("", file::addMessageType, file::addEnumType)) {
                 statement(messages);
             }
         }
         return new Draft(file.build(), declarations.lines());
     }
 
-    /** As in protoc's descriptors, proto2 stays unnamed. */
-    private void syntax() throws InvalidSchemaException {
-        tokens.expect("=");
-        String syntax = tokens.string("\"proto3\" or \"proto2\"").toStringUtf8();
-        if (syntax.equals("proto3")) {
-            file.setSyntax(syntax);
-        } else if (!syntax.equals("proto2")) {
-            throw tokens.fault(
-                    "the syntax must be \"proto3\" or \"proto2\", but is " + Scalars.shown(Literals.quoted(syntax)));
+    private Syntax firstStatement() throws InvalidSchemaException {
+        if (tokens.accept("edition")) {
+            return syntax("edition", "\"2023\" or \"2024\"");
         }
+        return tokens.accept("syntax") ? syntax("syntax", "\"proto3\" or \"proto2\"") : Syntax.PROTO2;
+    }
+
+    private Syntax syntax(String keyword, String choices) throws InvalidSchemaException {
+        tokens.expect("=");
+        String word = tokens.string(choices).toStringUtf8();
+        Syntax named = Syntax.named(keyword, word)
+                .orElseThrow(() -> tokens.fault(
+                        "the " + keyword + " must be " + choices + ", but is " + Scalars.shown(Literals.quoted(word))));
         tokens.expect(";");
+        return named;
     }
 
     private void statement(MessageParser messages) throws InvalidSchemaException {
-        if (tokens.accept("message")) {
-            file.addMessageType(messages.message(""));
-        } else if (tokens.accept("enum")) {
-            file.addEnumType(new EnumParser(tokens, declarations).enumeration(""));
-        } else if (tokens.accept("extend")) {
+        if (tokens.accept("extend")) {
             messages.extend("", file::addExtension, file::addMessageType);
         } else if (tokens.accept("service")) {
             service();
@@ -71,7 +72,7 @@ public final class FileParser {
         } else if (tokens.accept("package")) {
             packageName();
         } else if (tokens.isAt("edition")) {
-            throw tokens.fault(NO_EDITIONS);
+            throw tokens.fault("the edition must be the first statement");
         } else if (tokens.isAt("syntax")) {
             throw tokens.fault("the syntax must be the first statement");
         } else {
@@ -88,10 +89,15 @@ public final class FileParser {
     }
 
     private void importPath() throws InvalidSchemaException {
+        boolean hasOptionImports = syntax.has(Edition.EDITION_2024);
         boolean isPublic = tokens.accept("public");
-        boolean isWeak = !isPublic && tokens.accept("weak");
+        boolean isWeak = !isPublic && !hasOptionImports && tokens.accept("weak");
+        boolean isForOptions = !isPublic && hasOptionImports && tokens.accept("option");
         String path = tokens.string("a path in quotes").toStringUtf8();
-        if (declarations.addImport(path)) {
+        boolean isNew = declarations.addImport(path);
+        if (isNew && isForOptions) {
+            file.addOptionDependency(path);
+        } else if (isNew) {
             if (isPublic) {
                 file.addPublicDependency(file.getDependencyCount());
             } else if (isWeak) {

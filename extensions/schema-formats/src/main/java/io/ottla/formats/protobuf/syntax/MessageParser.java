@@ -1,15 +1,20 @@
 package io.ottla.formats.protobuf.syntax;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.Edition;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
+import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,18 +23,46 @@ final class MessageParser {
     private final Tokens tokens;
     private final OptionParser options;
     private final Declarations declarations;
+    private final Syntax syntax;
     private final FieldParser fields;
 
-    MessageParser(Tokens tokens, Declarations declarations, boolean isProto3) {
+    MessageParser(Tokens tokens, Declarations declarations, Syntax syntax) {
+        this.syntax = syntax;
         this.tokens = tokens;
         this.declarations = declarations;
         options = new OptionParser(tokens);
-        fields = new FieldParser(tokens, declarations, isProto3, this);
+        fields = new FieldParser(tokens, declarations, syntax, this);
     }
 
-    /** Reads what follows the word {@code message}. */
-    DescriptorProto message(String scope) throws InvalidSchemaException {
-        return body(scope, declarations.name(scope, "a message"));
+    /** Reads a message or an enum, if one is next. */
+    boolean acceptType(String scope, Consumer<DescriptorProto> messages, Consumer<EnumDescriptorProto> enums)
+            throws InvalidSchemaException {
+        Optional<SymbolVisibility> visibility = visibility();
+        if (tokens.accept("message")) {
+            DescriptorProto message = body(scope, declarations.name(scope, "a message"));
+            messages.accept(visibility
+                    .map(given -> message.toBuilder().setVisibility(given).build())
+                    .orElse(message));
+        } else if (tokens.accept("enum")) {
+            EnumDescriptorProto.Builder type = new EnumParser(tokens, declarations, syntax).enumeration(scope);
+            visibility.ifPresent(type::setVisibility);
+            enums.accept(type.build());
+        } else if (visibility.isPresent()) {
+            throw tokens.unexpected("message or enum");
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private Optional<SymbolVisibility> visibility() throws InvalidSchemaException {
+        if (!syntax.has(Edition.EDITION_2024)) {
+            return Optional.empty();
+        }
+        if (tokens.accept("export")) {
+            return Optional.of(SymbolVisibility.VISIBILITY_EXPORT);
+        }
+        return tokens.accept("local") ? Optional.of(SymbolVisibility.VISIBILITY_LOCAL) : Optional.empty();
     }
 
     DescriptorProto body(String scope, String name) throws InvalidSchemaException {
@@ -41,11 +74,10 @@ final class MessageParser {
     }
 
     private void statement(String scope, DescriptorProto.Builder message) throws InvalidSchemaException {
-        if (tokens.accept("message")) {
-            message.addNestedType(message(scope));
-        } else if (tokens.accept("enum")) {
-            message.addEnumType(new EnumParser(tokens, declarations).enumeration(scope));
-        } else if (tokens.accept("oneof")) {
+        if (acceptType(scope, message::addNestedType, message::addEnumType)) {
+            return;
+        }
+        if (tokens.accept("oneof")) {
             oneof(scope, message);
         } else if (tokens.accept("extend")) {
             extend(scope, message::addExtension, message::addNestedType);
@@ -54,7 +86,7 @@ final class MessageParser {
         } else if (tokens.accept("option")) {
             message.getOptionsBuilder().addUninterpretedOption(options.statement());
         } else if (tokens.accept("reserved")) {
-            for (Range range : Range.readReserved(tokens, 1, Fields.NUMBER_MAX, message::addReservedName)) {
+            for (Range range : Range.readReserved(tokens, syntax, 1, Fields.NUMBER_MAX, message::addReservedName)) {
                 message.addReservedRangeBuilder().setStart(range.first()).setEnd(range.last() + 1);
             }
         } else {

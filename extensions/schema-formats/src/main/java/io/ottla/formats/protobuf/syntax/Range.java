@@ -2,6 +2,7 @@ package io.ottla.formats.protobuf.syntax;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.schemas.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,12 +56,16 @@ public record Range(int first, int last) {
     }
 
     /** Reads what follows the word {@code reserved}: ranges, and names, which go to {@code names}. */
-    static List<Range> readReserved(Tokens tokens, int min, int max, Consumer<String> names)
+    static List<Range> readReserved(Tokens tokens, Syntax syntax, int min, int max, Consumer<String> names)
             throws InvalidSchemaException {
         List<Range> ranges = new ArrayList<>();
         do {
             if (tokens.isAt(Lexer.Kind.STRING) || tokens.isAt(Lexer.Kind.WORD)) {
-                names.accept(tokens.string("a number or a name in quotes").toStringUtf8());
+                tokens.countDetail();
+                names.accept(
+                        syntax.isEdition()
+                                ? tokens.word("a number or a name without quotes")
+                                : tokens.string("a number or a name in quotes").toStringUtf8());
             } else {
                 ranges.add(read(tokens, min, max));
             }
