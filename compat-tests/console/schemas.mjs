@@ -14,8 +14,8 @@ async function post (url, headers, body) {
 }
 
 export function schemaCases (broker, onPage, fits) {
-  const register = (subject, schema) =>
-    post(`${broker.registry}/subjects/${encodeURIComponent(subject)}/versions`, { 'Content-Type': 'application/json' }, JSON.stringify({ schema }))
+  const register = (subject, schema, schemaType) =>
+    post(`${broker.registry}/subjects/${encodeURIComponent(subject)}/versions`, { 'Content-Type': 'application/json' }, JSON.stringify({ schema, schemaType }))
   const send = (bytes, query = '', topic = 'quiet-31') => post(`${broker.console}/api/topics/${topic}/messages${query}`, { 'X-Ottla-Console': '1' }, Buffer.from(bytes))
 
   async function readMessages (page) {
@@ -48,6 +48,15 @@ export function schemaCases (broker, onPage, fits) {
       strictEqual(await page.locator('.message', { hasText: '{"weight":21}' }).locator('.mark').count(), 0)
       await fits(page, 'plain')
       page.troubles = page.troubles.filter(trouble => !trouble.includes('409'))
+    }),
+
+    'a Protobuf record that fits two messages has a warning': onPage('#/topics/quiet-33', async page => {
+      const file = 'syntax = "proto3"; message A { map<string, string> m = 1; message Deposit { int32 cents = 1; } message Withdrawal { int32 cents = 1; } }'
+      const { id } = await register('quiet-33-value', file, 'PROTOBUF')
+      await send([0, 0, 0, 0, id, 4, 0, 2, 8, 7], '', 'quiet-33')
+      await page.locator('.message summary', { hasText: 'value in doubt' }).click()
+      await page.getByText('It is shown as A.Deposit, but may be A.Withdrawal').waitFor()
+      await fits(page, 'doubt')
     }),
 
     'a record is shown and found as JSON, and leads to its schema and the differences': onPage('#/topics/quiet-31', async page => {

@@ -15,9 +15,10 @@ const versionsOf = subject => [whole.format(subject.versionCount), subject.delet
 
 const namesSchema = it => it?.schema !== undefined || it?.undecoded !== undefined
 
-/** Names the schema of a key or value, and the reason if it stays bytes. */
+/** Names the schema of a key or value, and the reason if it stays bytes or may be decoded wrongly. */
 const schemaNote = it => namesSchema(it) && h('span', { class: 'origin' },
   it.schema && [versionLink(it.schema), quiet(`, id ${it.schema.id} `)],
+  it.decoded?.doubt && h('span', { class: 'warning' }, plain(it.decoded.doubt)),
   it.undecoded && h('span', { class: it.schema ? 'warning' : 'quiet' }, `Not decoded: ${plain(it.undecoded)}`))
 
 const subjects = () => list('Subjects', 'subjects', {

@@ -189,10 +189,11 @@ class Topic {
     if (confirm(`Send this record back to ${message.deadLetterOf.topic}? All groups that read the topic get it.`)) this.post(`back=${placeOf(message)}`, '')
   }
 
-  /** Marks a key or value that is shown as it is stored, where others are decoded. Typed JSON would look like them. */
+  /** Marks a key or value that may be decoded wrongly, or that is shown as it is stored where others are decoded. Typed JSON would look like them. */
   plainMark (message, name) {
     const hasSchema = this.subjects.some(subject => subject.endsWith(`-${name}`)) || this.found.messages.some(other => other[name]?.schema)
     const it = message[name]
+    if (it?.decoded?.doubt) return h('span', { class: 'mark warning' }, `${name} in doubt`)
     return hasSchema && it !== null && !it.decoded && h('span', { class: 'mark warning' }, namesSchema(it) ? `${name} not decoded` : `${name} without schema`)
   }
 
