@@ -25,6 +25,10 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     private static final String DELETE_RETENTION = "delete.retention.ms";
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+
+    /** Stands for a value that the source does not tell. */
+    private static final String SECRET = "(hidden)";
+
     private static final List<String> TIMESTAMP_LIMITS =
             List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
@@ -59,7 +63,7 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
         Map<String, String> dropped = new TreeMap<>();
         Set<String> local = new TreeSet<>();
         translated(source).forEach((key, value) -> {
-            if (isCopied(key) && isValid(key, value)) {
+            if (isCopied(key) && !value.equals(SECRET) && isValid(key, value)) {
                 copied.put(key, value);
             } else if (LOCAL.matcher(key).matches() || OF_STORAGE.matcher(key).matches()) {
                 local.add(key);
@@ -78,6 +82,7 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
     /** The topic's own settings and the defaults that count, as this release would write them. */
     private static Map<String, String> translated(Configs.Described source) {
         Map<String, String> values = source.values(entry -> EFFECTIVE.contains(entry.name()) || source.isOwn(entry));
+        source.entries().stream().filter(source::isOwn).forEach(entry -> values.putIfAbsent(entry.name(), SECRET));
         Map<String, String> all = source.values();
         for (String key : TIMESTAMP_LIMITS) {
             String limit = all.getOrDefault(key, UNLIMITED);
