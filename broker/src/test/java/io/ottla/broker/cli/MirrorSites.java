@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -138,6 +139,13 @@ final class MirrorSites implements AutoCloseable {
             return new KafkaConsumer<>(client(own), new StringDeserializer(), new StringDeserializer());
         }
 
+        /** A member of a share group, which acknowledges each record itself. */
+        KafkaShareConsumer<String, String> worker(String group) {
+            Map<String, Object> own =
+                    Map.of("group.id", group, "share.acknowledgement.mode", "explicit", "fetch.max.wait.ms", 10);
+            return new KafkaShareConsumer<>(client(own), new StringDeserializer(), new StringDeserializer());
+        }
+
         /** Returns the committed records from the group's offset on, as {@code offset=value}. */
         List<String> read(String topic, String group) throws Exception {
             TopicPartition partition = new TopicPartition(topic, 0);
@@ -180,7 +188,10 @@ final class MirrorSites implements AutoCloseable {
         }
 
         String config(String topic, String key) throws Exception {
-            var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+            return config(new ConfigResource(ConfigResource.Type.TOPIC, topic), key);
+        }
+
+        String config(ConfigResource resource, String key) throws Exception {
             return admin.describeConfigs(List.of(resource))
                     .all()
                     .get()
@@ -191,12 +202,14 @@ final class MirrorSites implements AutoCloseable {
 
         /** @param value null to delete the key */
         void configure(String topic, String key, String value) throws Exception {
+            configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value);
+        }
+
+        void configure(ConfigResource resource, String key, String value) throws Exception {
             var edit = new AlterConfigOp(
                     new ConfigEntry(key, value),
                     value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(edit)))
-                    .all()
-                    .get();
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(edit))).all().get();
         }
 
         private void close() {

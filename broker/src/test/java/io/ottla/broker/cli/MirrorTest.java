@@ -156,6 +156,19 @@ class MirrorTest {
         assertThat(mirror.committed("moved", "replayed").offset()).isEqualTo(3);
     }
 
+    @Test
+    void aPromotionIsRefusedUntilTheStateOfAnApplicationIsCopiedToo() throws Exception {
+        source.create("words", Map.of());
+        source.create("counter-sums-changelog", Map.of());
+        source.commit("counter", "words", new OffsetAndMetadata(0));
+        mirror("words");
+        Promotions promotions = new Promotions(sites);
+
+        promotions.follow(promotions.refuse("topic:counter-sums-changelog", "--topic", "words"));
+
+        promotions.succeed("--topic", "words,counter-sums-changelog");
+    }
+
     /** The group has read other records at these offsets. */
     @Test
     void aDivergedPartitionGetsNoMoreOffsets() throws Exception {
@@ -407,6 +420,7 @@ class MirrorTest {
             start old;                        2; --topics
             promote new;                      1; no topic is a mirror of new
             promote old --now --cancel;       2; give only one
+            promote old --accept orders;      2; such as topic:orders
             status new;                       1; no source named new
             """)
     void aWrongCommandIsExplained(String words, int exitCode, String message) {

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -39,6 +40,9 @@ final class SourceProxy implements AutoCloseable {
 
     /** True if a search by timestamp finds nothing. */
     volatile boolean findsNoTimestamp;
+
+    /** May change any answer to a mirror. */
+    volatile Consumer<ApiMessage> answers = answer -> {};
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Queue<Socket> open = new ConcurrentLinkedQueue<>();
@@ -93,6 +97,7 @@ final class SourceProxy implements AutoCloseable {
         int headerVersion = HeaderVersions.response(api, version);
         ResponseHeader header = ResponseHeader.read(in, headerVersion);
         ApiMessage answer = ApiMessages.readResponse(api.id(), in, version);
+        answers.accept(answer);
         if (answer instanceof ApiVersionsResponse versions) {
             versions.apiKeys().stream()
                     .filter(range -> range.apiKey() == ApiKey.FETCH.id())
