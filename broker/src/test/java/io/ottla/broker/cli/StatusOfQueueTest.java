@@ -92,7 +92,6 @@ class StatusOfQueueTest {
                 var producer = new KafkaProducer<>(login("admin"), new StringSerializer(), new StringSerializer())) {
             var changes = Stream.of(
                             new ConfigEntry("share.auto.offset.reset", "earliest"),
-                            new ConfigEntry("share.partition.max.record.locks", "100"),
                             new ConfigEntry("share.record.lock.duration.ms", "600000"),
                             new ConfigEntry("ottla.share.order", "key"))
                     .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
@@ -109,7 +108,7 @@ class StatusOfQueueTest {
             admin.createTopics(List.of(new NewTopic("jobs", 1, (short) 1)))
                     .all()
                     .get();
-            for (int count = 0; count < 1_000; count++) {
+            for (int count = 0; count < 260_000; count++) {
                 var unused = producer.send(new ProducerRecord<>("jobs", KEY, "job"));
             }
         }

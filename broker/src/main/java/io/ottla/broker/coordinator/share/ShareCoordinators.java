@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.share.StateCommand.Request;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.image.ClusterImage;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 
 /** The share coordinators of this broker. Any thread may use them. */
 public final class ShareCoordinators implements OwnCoordinators {
-    public static final String TOPIC = "__share_group_state";
+    public static final String TOPIC = ShareStates.TOPIC;
 
     private final Coordinators<StateCommand, StateEvent, StateAnswer<?>> coordinators;
 

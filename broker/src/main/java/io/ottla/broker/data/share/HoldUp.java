@@ -1,7 +1,7 @@
 package io.ottla.broker.data.share;
 
-import io.ottla.broker.data.share.flight.OldestKey;
+import io.ottla.broker.data.share.flight.KeyBacklog;
 import io.ottla.storage.TopicPartition;
 
-/** A key that keeps a share group from the later records of a partition. */
-public record HoldUp(String groupId, TopicPartition partition, OldestKey oldest) {}
+/** A key whose backlog keeps a share group from the later records of a partition. */
+public record HoldUp(String groupId, TopicPartition partition, KeyBacklog backlog) {}

@@ -1,40 +1,50 @@
 package io.ottla.broker.data.share;
 
-import io.ottla.broker.data.share.flight.OldestKey;
-import io.ottla.broker.data.share.flight.RecordKey;
+import io.ottla.broker.data.share.flight.KeyBacklog;
+import io.ottla.broker.data.share.flight.SharePartition;
 import java.util.Optional;
 
-/** Reports a key that has kept a share partition's window full for a while. Owned by an {@link OrderedShare}. */
+/**
+ * Reports a hot key when members have lacked records for a while, although the log has more. Each step of that key
+ * interrupts the lack for a moment, so only a longer calm ends the report. Owned by an {@link OrderedShare}.
+ */
 final class HoldUpWatch {
-    private static final int LOOK_MS = 1_000;
     private static final int HOLD_UP_MS = 10_000;
+    private static final int CALM_MS = 5_000;
 
     private final ShareTable table;
     private final LedShare share;
-    private long lookAtMs = Long.MIN_VALUE;
-    private Optional<RecordKey> oldestKey = Optional.empty();
-    private long oldestSinceMs;
+    private final SharePartition<?> records;
+    private long firstLackMs;
+    private long calmAtMs = Long.MIN_VALUE;
+    private Optional<KeyBacklog> reported = Optional.empty();
 
-    HoldUpWatch(ShareTable table, LedShare share) {
+    HoldUpWatch(ShareTable table, LedShare share, SharePartition<?> records) {
         this.table = table;
         this.share = share;
+        this.records = records;
     }
 
-    /** The time of the next look. */
-    long lookAtMs() {
-        return lookAtMs;
+    /** Notes that no record is free, and that a limit forbids reading on. */
+    void noteLack(long nowMs) {
+        firstLackMs = nowMs < calmAtMs ? firstLackMs : nowMs;
+        calmAtMs = nowMs + CALM_MS;
     }
 
-    /** @param oldest the oldest key of a full window; empty while the window has room */
-    void look(Optional<OldestKey> oldest, long nowMs) {
-        lookAtMs = nowMs + LOOK_MS;
-        oldestSinceMs = oldest.map(OldestKey::key).equals(oldestKey) ? oldestSinceMs : nowMs;
-        oldestKey = oldest.map(OldestKey::key);
+    /** Brings the report up to date. It keeps its key while that is hot. */
+    void look(long nowMs) {
+        boolean lasts = nowMs < calmAtMs && calmAtMs - CALM_MS - firstLackMs >= HOLD_UP_MS;
+        reported = lasts
+                ? reported.flatMap(last -> records.backlogIfHot(last.key())).or(records::oldestHotBacklog)
+                : Optional.empty();
         table.noteHoldUp(
                 share.key(),
-                oldest.filter(any -> nowMs - oldestSinceMs >= HOLD_UP_MS)
-                        .map(key ->
-                                new HoldUp(share.key().groupId(), share.target().name(), key)));
+                reported.map(backlog ->
+                        new HoldUp(share.key().groupId(), share.target().name(), backlog)));
+    }
+
+    boolean isReporting() {
+        return reported.isPresent();
     }
 
     void close() {

@@ -241,11 +241,18 @@ final class LedShare {
 
     /** True if the record at this offset is among the {@link #kept} ones. */
     boolean keeps(long offset) {
-        return ordered != null && ordered.kept().has(offset);
+        return ordered != null && kept().has(offset);
     }
 
     KeptBatches kept() {
-        return ordered.kept();
+        return ordered.unpacked().kept();
+    }
+
+    /** Notes that a fetch has wanted a record that is not among the {@link #kept} ones. */
+    void noteMissed(long offset) {
+        if (ordered != null) {
+            ordered.unpacked().load(offset);
+        }
     }
 
     /** True if a fetch would get the log's next records. */

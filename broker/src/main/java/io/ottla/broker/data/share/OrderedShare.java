@@ -1,20 +1,10 @@
 package io.ottla.broker.data.share;
 
-import io.ottla.broker.data.partition.Arrival;
-import io.ottla.broker.data.partition.Batches;
-import io.ottla.broker.data.partition.Isolation;
-import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.data.share.flight.SharePartition;
-import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.order.KeyScan;
-import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.storage.budget.StateBudget;
-import io.ottla.storage.log.LogSlice;
-import io.ottla.storage.segment.CorruptLogException;
-import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,40 +13,41 @@ import org.slf4j.LoggerFactory;
  * Reads the keys of a share partition that keeps each key's order, as its window gets room. Owned by its {@link
  * LedShare}.
  */
-final class OrderedShare implements WaitingReader {
+final class OrderedShare {
     private static final Logger LOG = LoggerFactory.getLogger(OrderedShare.class);
-    private static final int READ_BYTES = 1 << 20;
     private static final int RETRY_MS = 250;
+    private static final int LOOK_MS = 1_000;
     /** Keys leave a quarter of the budget to state that clients cannot do without. */
     private static final int FREE_PART_OF_BUDGET = 4;
+    /** Keys beyond a full window leave half of it, so that they do not shrink the windows of other partitions. */
+    private static final int FREE_PART_WHEN_AHEAD = 2;
     /** A share partition with fewer keys may read this many more, whatever the budget. */
     private static final int ASSURED_KEYS = 32;
 
     private final ShareTable table;
     private final LedShare share;
     private final SharePartition<?> records;
-    private final KeptBatches kept;
+    private final UnpackedRecords unpacked;
     private final HoldUpWatch holdUps;
-    /** The kept batches were read with this level. */
-    private Isolation isolation;
 
-    /** Null while no read is under way. */
-    private KeyScan scan;
+    /** The most keys that the running read can bring; 0 while none is under way. */
+    private int awaitedKeys;
 
     private Optional<ApiError> failure = Optional.empty();
     private long retryAtMs = Long.MIN_VALUE;
+    private long lookAtMs = Long.MIN_VALUE;
     private boolean isClosed;
 
     OrderedShare(ShareTable table, LedShare share, SharePartition<?> records) {
         this.table = table;
         this.share = share;
         this.records = records;
-        this.kept = new KeptBatches(table.roomForRecords());
-        this.holdUps = new HoldUpWatch(table, share);
+        this.unpacked = new UnpackedRecords(table, share, records);
+        this.holdUps = new HoldUpWatch(table, share, records);
     }
 
-    KeptBatches kept() {
-        return kept;
+    UnpackedRecords unpacked() {
+        return unpacked;
     }
 
     /** The error of the last read. It is tried again. */
@@ -64,125 +55,90 @@ final class OrderedShare implements WaitingReader {
         return failure;
     }
 
+    /** They count against the budget at once, since many partitions may read together. */
+    int awaitedKeys() {
+        return awaitedKeys;
+    }
+
     /** Does the work that is due. It leaves the share partition as it is until a later turn. */
     void attend() {
         long nowMs = table.turn().steadyMs();
-        QueueSettings settings = share.settings();
-        kept.dropBefore(settings.isolation() == isolation ? records.startOffset() : Long.MAX_VALUE);
-        isolation = settings.isolation();
-        if (nowMs >= holdUps.lookAtMs()) {
-            boolean isFull = records.firstUnknownOffset() < share.boundOffset() && recordsWithRoom() == 0;
-            holdUps.look(records.oldestKey().filter(any -> isFull), nowMs);
+        unpacked.dropOutdated();
+        if (awaitedKeys == 0) {
+            readOn(nowMs);
         }
-        if (records.startOffset() < share.boundOffset()) {
-            share.wakeAt(holdUps.lookAtMs());
+        if (nowMs >= lookAtMs) {
+            lookAtMs = nowMs + LOOK_MS;
+            holdUps.look(nowMs);
+            unpacked.dropFinished();
         }
-        if (records.firstUnknownOffset() >= share.boundOffset()) {
-            failure = Optional.empty();
-        } else if (scan == null && nowMs >= retryAtMs) {
-            startScan();
+        if (records.startOffset() < share.boundOffset() || holdUps.isReporting()) {
+            share.wakeAt(lookAtMs);
         }
     }
 
-    private void startScan() {
-        int count = recordsWithRoom();
-        if (count > 0) {
-            long offset = records.firstUnknownOffset();
-            scan = new KeyScan(offset, Math.min(records.roomEndOffset(), offset + count), count, kept.bytesLeft());
-            long startOffset = Math.max(offset, share.partition().log().logStartOffset());
-            table.partitions().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
+    private void readOn(long nowMs) {
+        long offset = records.firstUnknownOffset();
+        boolean isAhead = records.keyCount() >= records.limits().recordLocksMax();
+        int count = recordsWithRoom(offset, isAhead);
+        if (count == 0) {
+            failure = Optional.empty();
+            if (records.withholdsAllBelow(share.boundOffset())) {
+                holdUps.noteLack(nowMs);
+            }
+        } else if (nowMs >= retryAtMs) {
+            awaitedKeys = count;
+            long endOffset = Math.min(records.roomEndOffset(), offset + count);
+            KeyScan scan = new KeyScan(offset, endOffset, count, unpacked.kept().bytesLeft());
+            new KeyRead(table, share, scan, result -> readEnded(result, isAhead)).start();
             share.recount();
         }
     }
 
     /** The number of further records whose keys may be read now. */
-    private int recordsWithRoom() {
-        long offset = records.firstUnknownOffset();
+    private int recordsWithRoom(long offset, boolean isAhead) {
         if (offset >= records.roomEndOffset()) {
             return 0;
         }
-        int wanted = Math.clamp(
-                share.boundOffset() - offset, 0, share.settings().limits().recordLocksMax());
+        int wanted =
+                Math.clamp(share.boundOffset() - offset, 0, records.limits().recordLocksMax());
         StateBudget budget = table.partitions().environment().budget();
-        if (budget.fits((long) LedShare.SPAN_BYTES * wanted + budget.limitBytes() / FREE_PART_OF_BUDGET)) {
+        long freeBytes = budget.limitBytes() / (isAhead ? FREE_PART_WHEN_AHEAD : FREE_PART_OF_BUDGET);
+        if (budget.fits((long) LedShare.SPAN_BYTES * wanted + freeBytes)) {
             return wanted;
         }
         return records.keyCount() < ASSURED_KEYS ? Math.min(wanted, ASSURED_KEYS) : 0;
     }
 
-    /** The most keys that the running read can bring. They count at once, since many partitions may read together. */
-    int awaitedKeys() {
-        return scan == null ? 0 : scan.recordsMax();
-    }
-
-    @Override
-    public void read(Partition partition, long askedOffset, int maxBytes, ShardTurn turn) {
-        // A read from before the log's start would find the local segments, and take the remote ones for a gap.
-        long startOffset = Math.max(askedOffset, partition.log().logStartOffset());
-        QueueSettings settings = share.settings();
-        Arrival<Batches> batches = table.partitions().sources().batchesAt(partition, startOffset, settings.isolation());
-        if (batches.hasFailed()) {
-            failed(ErrorCode.KAFKA_STORAGE_ERROR);
-        } else if (!batches.isReady()) {
-            // The arrival wakes the waiting fetches, and they ask again.
-            scan = null;
-        } else {
-            SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
-            Optional<LogSlice> slice = new BatchChoice(scan, maxBytes, true).walk(shared);
-            if (slice.isEmpty() || shared.admit(slice.get(), table.partitions().sources())) {
-                unpack(slice, settings.isolation());
-            } else {
-                failed(ErrorCode.KAFKA_STORAGE_ERROR);
-            }
+    private void readEnded(KeyRead.Result result, boolean isAhead) {
+        awaitedKeys = 0;
+        switch (result) {
+            case KeyRead.Scanned read -> add(read, isAhead);
+            case KeyRead.Failed failed -> fail(failed);
+            case KeyRead.Remote remote -> {}
         }
     }
 
-    private void unpack(Optional<LogSlice> slice, Isolation readWith) {
-        KeyScan running = scan;
-        table.partitions()
-                .coldReads()
-                .runElsewhere(() -> slice.map(LogSlice::toBuffer).ifPresent(running::run), fault -> {
-                    slice.ifPresent(LogSlice::release);
-                    share.later(() -> fault.ifPresentOrElse(this::unpackingFailed, () -> unpacked(readWith)));
-                });
-    }
-
-    private void unpacked(Isolation readWith) {
-        KeyScan done = scan;
-        scan = null;
+    private void add(KeyRead.Scanned read, boolean isAhead) {
         failure = Optional.empty();
-        if (done.keys().endOffset() == done.keys().firstOffset()) {
+        if (read.scan().keys().endOffset() == read.scan().keys().firstOffset()) {
             pause();
         } else if (!isClosed) {
-            if (readWith == isolation) {
-                done.unpacked().forEach(kept::add);
-            }
-            records.addKeys(done.keys());
+            records.addKeys(read.scan().keys());
+            unpacked.keep(read, isAhead);
             share.changed();
         }
     }
 
-    private void unpackingFailed(Throwable cause) {
-        Partition partition = share.partition();
-        if (cause instanceof CorruptLogException
-                && !table.partitions().sources().isRemote(partition, scan.keys().firstOffset())) {
-            // The next read is checked first. It ends before the damage, and reports it.
-            partition.log().coldReads().distrust();
-        }
-        if (failure.isEmpty()) {
+    private void fail(KeyRead.Failed failed) {
+        if (failure.isEmpty() && failed.cause().isPresent()) {
             LOG.warn(
                     "Share group {} waits, since the keys of {} cannot be read: {}",
                     LogText.quoted(share.key().groupId()),
-                    partition,
-                    cause.toString());
+                    share.partition(),
+                    failed.cause().get().toString());
         }
-        failed(ErrorCode.KAFKA_STORAGE_ERROR);
-    }
-
-    @Override
-    public void failed(ErrorCode error) {
-        scan = null;
-        failure = Optional.of(ShareErrors.of(error));
+        failure = Optional.of(ShareErrors.of(failed.error()));
         pause();
     }
 
@@ -193,7 +149,7 @@ final class OrderedShare implements WaitingReader {
 
     void close() {
         isClosed = true;
-        kept.dropBefore(Long.MAX_VALUE);
+        unpacked.close();
         holdUps.close();
     }
 }

@@ -2,7 +2,9 @@ package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.share.flight.ShareLimits;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.ConfigResource;
 import java.util.HashMap;
@@ -17,8 +19,11 @@ record QueueSettings(ShareLimits limits, Isolation isolation, String offsetReset
     private static QueueSettings of(Map<String, String> overrides, ClusterView view) {
         ConfigValues values = view.brokerConfigs().groupValuesInForce(overrides);
         boolean readsCommitted = values.text("share.isolation.level").equalsIgnoreCase("read_committed");
+        TopicSettings ofStates = view.settingsOf(ShareStates.TOPIC);
+        int snapshotBytesMax = Math.min(
+                ofStates.batches().batchBytesMax(), ofStates.log().segments().bytes());
         return new QueueSettings(
-                ShareLimits.of(values, view.image().features()),
+                ShareLimits.of(values, view.image().features(), snapshotBytesMax),
                 readsCommitted ? Isolation.LAST_STABLE : Isolation.HIGH_WATERMARK,
                 values.text("share.auto.offset.reset"));
     }

@@ -14,6 +14,7 @@ import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Acquires the records of one partition for a fetch, and finds their batches in the log. Runs on the partition's shard. */
@@ -62,6 +63,7 @@ final class ShareRead implements WaitingReader {
                             Math.min(budget.bytesLeft(), BYTES_MAX),
                             table.turn(),
                             this);
+            share.noteMissed(askedOffset);
         }
         return isDone;
     }
@@ -69,9 +71,12 @@ final class ShareRead implements WaitingReader {
     private Delivery acquireKept() {
         Selection selection = share.select(budget.recordsLeft());
         KeptBatches kept = share.kept();
-        kept.offer(selection, share.boundOffset(), Math.min(budget.bytesLeft(), BYTES_MAX), budget.isUntouched());
+        OptionalLong missed = kept.offer(
+                selection, share.boundOffset(), Math.min(budget.bytesLeft(), BYTES_MAX), budget.isUntouched());
         var acquired = share.acquire(session.memberId(), selection);
-        return new Delivery(share.target(), ShareErrors.NONE, new BufferRecords(kept.batchesOf(acquired)), acquired);
+        BufferRecords batches = new BufferRecords(kept.batchesOf(acquired));
+        missed.ifPresent(share::noteMissed);
+        return new Delivery(share.target(), ShareErrors.NONE, batches, acquired);
     }
 
     @Override

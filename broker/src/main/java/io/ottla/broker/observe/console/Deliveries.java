@@ -42,12 +42,12 @@ final class Deliveries {
                 one -> new JsonObject()
                         .put("topic", one.partition().topic())
                         .put("partition", one.partition().partition())
-                        .put("offset", one.oldest().offset())
-                        .put("records", one.oldest().records())
+                        .put("offset", one.backlog().offset())
+                        .put("records", one.backlog().records())
                         .put(
                                 "key",
                                 readable.contains(one.partition().topic())
-                                        ? one.oldest().key().text()
+                                        ? one.backlog().key().text()
                                         : null));
     }
 

@@ -10,8 +10,6 @@ import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.ShareStates;
-import io.ottla.broker.observe.status.sign.Sign;
-import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.BatchBuilder;
@@ -164,23 +162,6 @@ class OrderedQueueTest {
         }
 
         assertThat(offsets).doesNotHaveDuplicates().hasSize(250);
-    }
-
-    @Test
-    void aKeyIsNamedWhileItHoldsUpItsPartition() {
-        queue.set("share.partition.max.record.locks", "100");
-        append(Compression.NONE, "hot ".repeat(100));
-        Worker worker = queue.worker(0).fetch();
-        queue.broker.advance(12_000);
-        assertThat(queue.shares.holdUps()).isEmpty();
-
-        append(Compression.NONE, "other");
-        queue.broker.advance(12_000);
-
-        assertThat(queue.shares.holdUps()).map(Signs::of).map(Sign::detail).containsExactly("0 hot");
-        worker.acknowledge(0, ACCEPT);
-        queue.broker.advance(2_000);
-        assertThat(queue.shares.holdUps()).isEmpty();
     }
 
     @Test

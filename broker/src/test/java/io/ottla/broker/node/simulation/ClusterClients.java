@@ -40,6 +40,7 @@ final class ClusterClients {
     private boolean writing = true;
     private int addresses;
     private boolean hasKeys;
+    private int quietOneIn = 1;
     private int paddingBytes;
 
     ClusterClients(SimulatedCluster cluster) {
@@ -51,9 +52,18 @@ final class ClusterClients {
         addresses += count;
     }
 
-    /** From now on, most records have one of a few keys, and batches are compressed. */
-    void useKeys() {
+    /**
+     * From now on, most records have one of a few keys, and batches are compressed.
+     *
+     * @param oneIn the few keys take turns at one in so many records. The others have one hot key
+     */
+    void useKeys(int oneIn) {
+        quietOneIn = oneIn;
         hasKeys = true;
+    }
+
+    boolean hasHotKey() {
+        return quietOneIn > 1;
     }
 
     /** Makes the next batches of the plain writers larger by this much. */
@@ -69,7 +79,7 @@ final class ClusterClients {
     BatchBuilder batchOf(long timestampMs, int sequence, String... values) {
         BatchBuilder batch = new BatchBuilder().compression(hasKeys ? Compression.LZ4 : Compression.NONE);
         for (int index = 0; index < values.length; index++) {
-            int key = (sequence + index) % KEYS;
+            int key = (sequence + index) % quietOneIn == 0 ? (sequence + index) / quietOneIn % KEYS : KEYS;
             batch.append(
                     timestampMs, hasKeys && key > 0 ? Records.bytes("key " + key) : null, Records.bytes(values[index]));
         }

@@ -21,8 +21,21 @@ import java.util.TreeMap;
  * </ul>
  */
 final class KeyHistory {
+    /** A window, and the rest of a batch. */
+    private static final int PASSED_OFFSETS = SimulatedQueue.WINDOW + 20;
+
     /** @param askedMs the arrival of its fetch, or the lowest time if that was at a deposed leader */
     private record Delivered(BatchRecord record, long askedMs, long receivedMs) {}
+
+    /**
+     * @param followers the records that had to wait for an earlier one of their key
+     * @param passers the records that came before the end of one that lies more than a window earlier
+     */
+    record Counts(long followers, long passers) {
+        Counts plus(Counts other) {
+            return new Counts(followers + other.followers, passers + other.passers);
+        }
+    }
 
     private final NavigableMap<Long, List<Delivered>> deliveries = new TreeMap<>();
     private final Map<Long, Long> endedMs = new HashMap<>();
@@ -38,8 +51,7 @@ final class KeyHistory {
         endedMs.merge(offset, earliestMs, Math::min);
     }
 
-    /** Returns the number of records that had to wait for another. */
-    int check(List<BatchRecord> committed) {
+    Counts check(List<BatchRecord> committed) {
         Map<ByteBuffer, Long> lastOfKey = new HashMap<>();
         int followers = 0;
         for (BatchRecord record : committed) {
@@ -52,7 +64,19 @@ final class KeyHistory {
             }
             followers += before == null ? 0 : 1;
         }
-        return followers;
+        return new Counts(followers, passers(committed));
+    }
+
+    private long passers(List<BatchRecord> committed) {
+        NavigableMap<Long, Long> allEndedMs = new TreeMap<>(Map.of(Long.MIN_VALUE, Long.MIN_VALUE));
+        for (BatchRecord record : committed) {
+            long ms = endedMs.getOrDefault(record.offset(), Long.MIN_VALUE);
+            allEndedMs.put(record.offset(), Math.max(ms, allEndedMs.lastEntry().getValue()));
+        }
+        return deliveries.entrySet().stream()
+                .filter(all -> all.getValue().getFirst().receivedMs
+                        < allEndedMs.floorEntry(all.getKey() - PASSED_OFFSETS).getValue())
+                .count();
     }
 
     private void checkFollows(Delivered later, long earlierOffset) {

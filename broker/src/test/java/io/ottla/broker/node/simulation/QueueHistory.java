@@ -138,8 +138,8 @@ final class QueueHistory {
         }
     }
 
-    /** Called when the group has finished all records of the source. Returns the count of {@link KeyHistory#check}. */
-    int check(PartitionId source, PartitionId deadLetters) {
+    /** Called when the group has finished all records of the source. */
+    KeyHistory.Counts check(PartitionId source, PartitionId deadLetters) {
         Set<Long> dead = offsetsWithLetters(source, deadLetters);
         Set<Long> committed = new HashSet<>(TransactionHistory.committed(logOf(source)));
         for (ByteBuffer bytes : logOf(source).values()) {

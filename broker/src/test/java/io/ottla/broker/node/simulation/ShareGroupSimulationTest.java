@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
@@ -30,11 +31,10 @@ class ShareGroupSimulationTest {
         assertThat(first.nextLong()).isEqualTo(second.nextLong());
     }
 
-    /** Returns the number of records that had to wait for an earlier one of their key. */
-    static int run(RandomGenerator random, boolean keepsOrder) {
+    static KeyHistory.Counts run(RandomGenerator random, boolean keepsOrder) {
         try (SimulatedCluster cluster = new SimulatedCluster(ClusterPlan.random(Pace.HURRIED, random), random)) {
             if (keepsOrder) {
-                cluster.clients().useKeys();
+                cluster.clients().useKeys(cluster.anyOf(List.of(1, 3, 10, 10)));
             }
             cluster.found();
             SimulatedQueue queue = new SimulatedQueue(cluster, keepsOrder);

@@ -10,9 +10,14 @@ import java.util.TreeMap;
 final class SimulatedQueue {
     static final String GROUP = "workers";
     static final String STATES = "__share_group_state";
+    static final int WINDOW = 100;
 
     private static final String DEAD_LETTERS = "dlq.workers";
     private static final int WORKERS_PER_PARTITION = 3;
+
+    /** They let a group with order store no range beyond its window, five, or hundreds. */
+    private static final List<String> ORDERED_SEGMENT_BYTES = List.of("3000", "10100", "20000", "20000");
+
     private static final int PATIENCE_MS = 60_000;
 
     private final SimulatedCluster cluster;
@@ -33,7 +38,9 @@ final class SimulatedQueue {
                 new QueueMember(cluster, cluster.create("__consumer_offsets", 1).getFirst(), sources);
         cluster.create(STATES, 2);
         // A segment must hold a snapshot in which each locked record has a state of its own.
-        configure(new ConfigResource(ConfigResource.Type.TOPIC, STATES), Map.of("internal.segment.bytes", "3000"));
+        configure(
+                new ConfigResource(ConfigResource.Type.TOPIC, STATES),
+                Map.of("internal.segment.bytes", keepsOrder ? cluster.anyOf(ORDERED_SEGMENT_BYTES) : "3000"));
         configure(
                 new ConfigResource(ConfigResource.Type.TOPIC, DEAD_LETTERS),
                 Map.of("errors.deadletterqueue.group.enable", "true"));
@@ -47,7 +54,7 @@ final class SimulatedQueue {
                         "share.record.lock.duration.ms",
                         "1000",
                         "share.partition.max.record.locks",
-                        "100",
+                        String.valueOf(WINDOW),
                         "share.delivery.count.limit",
                         String.valueOf(attempts),
                         "ottla.share.order",
@@ -82,12 +89,8 @@ final class SimulatedQueue {
         }
     }
 
-    /**
-     * Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped.
-     *
-     * @return the number of records that had to wait for an earlier one of their key
-     */
-    int drainAndCheck() {
+    /** Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped. */
+    KeyHistory.Counts drainAndCheck() {
         long endMs = cluster.network().nowMs() + PATIENCE_MS;
         workers.forEach(QueueWorker::stopCrashing);
         while (!member.hasSeenTheEnd()) {
@@ -102,7 +105,8 @@ final class SimulatedQueue {
         }
         history.noteLetters(sources, letters);
         return sources.stream()
-                .mapToInt(source -> history.check(source, letters))
-                .sum();
+                .map(source -> history.check(source, letters))
+                .reduce(KeyHistory.Counts::plus)
+                .orElseThrow();
     }
 }

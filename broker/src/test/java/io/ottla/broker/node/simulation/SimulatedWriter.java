@@ -91,7 +91,7 @@ final class SimulatedWriter extends SimulatedClient {
         acknowledged.put(sequence, error == ErrorCode.NONE ? result.baseOffset() : -1);
         succeeded();
         sequence += records;
-        records = 1 + cluster.random().nextInt(RECORDS_MAX);
+        records = 1 + cluster.random().nextInt(cluster.clients().hasHotKey() ? 3 * RECORDS_MAX : RECORDS_MAX);
         paddingBytes = cluster.clients().paddingBytes();
     }
 

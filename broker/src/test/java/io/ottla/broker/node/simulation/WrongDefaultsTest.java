@@ -31,7 +31,7 @@ class WrongDefaultsTest {
     @BeforeEach
     void fill() {
         cluster.start();
-        cluster.clients().useKeys();
+        cluster.clients().useKeys(1);
         cluster.operator().createTopic(TOPIC, 1, 3, Map.of("internal.segment.bytes", "1500"));
         cluster.run(500);
         id = cluster.create(TOPIC, 1).getFirst();

@@ -10,6 +10,7 @@ import io.ottla.storage.Backoff;
  *
  * @param recordLocksMax the size of the window, which the rest of one batch may exceed
  * @param keepsOrder true if a record waits until the earlier ones with its key are finished
+ * @param lookahead counts only if the group keeps order
  */
 public record ShareLimits(
         int lockDurationMs,
@@ -18,28 +19,41 @@ public record ShareLimits(
         boolean allowsRenewal,
         boolean hasDeadLetters,
         Backoff backoff,
-        boolean keepsOrder) {
+        boolean keepsOrder,
+        Lookahead lookahead) {
 
-    /** @param group the group's values in force */
-    public static ShareLimits of(ConfigValues group, FeaturesImage features) {
+    /**
+     * @param group the group's values in force
+     * @param snapshotBytesMax the size up to which the coordinator can write a whole state
+     */
+    public static ShareLimits of(ConfigValues group, FeaturesImage features, int snapshotBytesMax) {
+        int recordLocksMax = group.intValue("share.partition.max.record.locks");
         boolean namesTopic = !group.optionalText("errors.deadletterqueue.topic.name")
                 .orElse("")
                 .isEmpty();
         return new ShareLimits(
                 group.intValue("share.record.lock.duration.ms"),
                 group.intValue("share.delivery.count.limit"),
-                group.intValue("share.partition.max.record.locks"),
+                recordLocksMax,
                 group.booleanValue("share.renew.acknowledge.enable"),
                 namesTopic && features.hasDeadLetters(),
                 new Backoff(
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MS),
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)),
-                group.text(OttlaConfigKeys.SHARE_ORDER).equals("key"));
+                group.text(OttlaConfigKeys.SHARE_ORDER).equals("key"),
+                Lookahead.within(snapshotBytesMax, recordLocksMax));
     }
 
-    /** These limits, for a window that must not grow. */
+    /** These limits, for a window that must not grow. With order, the reader of keys sets its size. */
     public ShareLimits withoutRoom() {
         return new ShareLimits(
-                lockDurationMs, deliveryCountLimit, 0, allowsRenewal, hasDeadLetters, backoff, keepsOrder);
+                lockDurationMs,
+                deliveryCountLimit,
+                keepsOrder ? recordLocksMax : 0,
+                allowsRenewal,
+                hasDeadLetters,
+                backoff,
+                keepsOrder,
+                Lookahead.NONE);
     }
 }

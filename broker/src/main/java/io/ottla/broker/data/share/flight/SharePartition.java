@@ -81,7 +81,7 @@ public final class SharePartition<W> {
     public void limits(ShareLimits changed) {
         limits = changed;
         if (limits.keepsOrder() && order == null) {
-            order = new KeyOrder(window);
+            order = new KeyOrder(window, this::archiveMissing);
         } else if (!limits.keepsOrder() && order != null) {
             order.end();
             order = null;
@@ -96,10 +96,10 @@ public final class SharePartition<W> {
 
     /** The number of known keys, and of ranges whose records differ from their neighbours. The heap in use follows it. */
     public int spanCount() {
-        return window.spanCount() + keyCount();
+        return window.spanCount() + (order == null ? 0 : order.spanCount());
     }
 
-    /** The number of records that are in the line of their key. */
+    /** The number of unfinished records whose keys are read. */
     public int keyCount() {
         return order == null ? 0 : order.size();
     }
@@ -109,7 +109,7 @@ public final class SharePartition<W> {
         if (writes.isStalled()) {
             return window.startOffset();
         }
-        return order == null ? window.boundFor(limits.recordLocksMax()) : order.boundOffset();
+        return order == null ? window.boundFor(limits.recordLocksMax()) : order.boundOffset(limits);
     }
 
     /** In a group that keeps order, the records from this offset on wait for {@link #addKeys}. */
@@ -117,24 +117,45 @@ public final class SharePartition<W> {
         return order.endOffset();
     }
 
-    /** Keys are needed up to this offset. There is always room for the first record, or the window could never move. */
+    /** Keys are needed up to this offset. */
     public long roomEndOffset() {
-        return window.startOffset()
-                + Math.min(Math.max(1, limits.recordLocksMax()), Long.MAX_VALUE - window.startOffset());
+        return order.roomEndOffset(limits);
     }
 
     /** Takes the keys from {@link #firstUnknownOffset} on, and archives the offsets without records. */
     public void addKeys(Keys keys) {
         if (order != null) {
-            order.add(
-                    keys,
-                    (first, last) -> archive(
-                            first, last, state -> state == RecordState.AVAILABLE || state == RecordState.BACKING_OFF));
+            order.add(keys);
         }
     }
 
-    public Optional<OldestKey> oldestKey() {
-        return order == null ? Optional.empty() : order.oldest();
+    private void archiveMissing(long firstOffset, long lastOffset) {
+        archive(firstOffset, lastOffset, state -> state == RecordState.AVAILABLE || state == RecordState.BACKING_OFF);
+    }
+
+    /** True if a member gets nothing, although the log has available or unread records below this offset. */
+    public boolean withholdsAllBelow(long logEndOffset) {
+        long offset = window.availableFrom(window.startOffset()).firstOffset();
+        return offset < logEndOffset && offset >= order.boundOffset(limits);
+    }
+
+    /** The backlog of a key, if a large part of the known records waits for it. */
+    public Optional<KeyBacklog> backlogIfHot(RecordKey key) {
+        return order.backlogIfHot(key);
+    }
+
+    public Optional<KeyBacklog> oldestHotBacklog() {
+        return order.oldestHotBacklog();
+    }
+
+    public boolean haveAvailable(long firstOffset, long lastOffset) {
+        return window.availableFrom(firstOffset).firstOffset() <= lastOffset;
+    }
+
+    /** May be false for records that were finished before this leader kept their order. */
+    public boolean areFinished(long firstOffset, long lastOffset) {
+        Span span = window.from(Math.max(firstOffset, window.startOffset()));
+        return lastOffset < window.startOffset() || (span.state().isFinished() && span.lastOffset() >= lastOffset);
     }
 
     /** Begins to choose records for a fetch. */
@@ -377,11 +398,14 @@ public final class SharePartition<W> {
     }
 
     private void store(Span changed) {
-        put(changed);
-        writes.add(changed);
-        if (order != null) {
-            order.noteUnstored(changed);
+        Span stored = changed;
+        if (order != null && changed.state().isFinished()) {
+            order.noteFinishing(changed);
+            // Any number of records may finish after an unfinished one, so they must not each be a range.
+            stored = window.withNeighbours(changed);
         }
+        put(stored);
+        writes.add(stored);
     }
 
     private void put(Span changed) {

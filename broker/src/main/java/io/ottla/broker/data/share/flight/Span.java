@@ -67,6 +67,20 @@ record Span(long firstOffset, long lastOffset, RecordState state, int deliveryCo
         return new Span(firstOffset, lastOffset, state, deliveryCount, joined, hold);
     }
 
+    /**
+     * One span in place of two finished neighbours. It has the higher count and the higher state, so that it replaces both
+     * in the stored state too.
+     */
+    Span joining(Span other) {
+        return new Span(
+                Math.min(firstOffset, other.firstOffset),
+                Math.max(lastOffset, other.lastOffset),
+                state.storedId() >= other.state.storedId() ? state : other.state,
+                Math.max(deliveryCount, other.deliveryCount),
+                lot,
+                null);
+    }
+
     Span withLastOffset(long last) {
         return new Span(firstOffset, last, state, deliveryCount, lot, hold);
     }

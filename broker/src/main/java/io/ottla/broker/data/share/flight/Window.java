@@ -30,6 +30,8 @@ final class Window {
     /** The offset after the window: {@code startOffset <= endOffset}. */
     private long endOffset;
 
+    private int finishedSpanCount;
+
     /** Rises with each change. */
     private long version;
 
@@ -50,6 +52,10 @@ final class Window {
         return spans.size();
     }
 
+    int finishedSpanCount() {
+        return finishedSpanCount;
+    }
+
     long version() {
         return version;
     }
@@ -64,8 +70,12 @@ final class Window {
 
     /** The first offset that has no room in a window of this size. A window that is larger already keeps its records. */
     long boundFor(int size) {
-        // An administrator may set any start offset, so the sum could overflow.
-        return Math.max(endOffset, startOffset + Math.min(size, Long.MAX_VALUE - startOffset));
+        return Math.max(endOffset, after(startOffset, size));
+    }
+
+    /** A sum that does not overflow, since an administrator may set any start offset. */
+    static long after(long offset, int count) {
+        return offset + Math.min(count, Long.MAX_VALUE - offset);
     }
 
     /** The first available records from an offset on. After the window, they have no end. */
@@ -76,9 +86,30 @@ final class Window {
                 : next.getValue().within(offset, Long.MAX_VALUE);
     }
 
-    /** The state of one record, from the start offset on. */
-    Span at(long offset) {
-        return offset < endOffset ? spanAt(offset).within(offset, offset) : Span.untouched(offset, offset);
+    /** A record from the start offset on, and the rest of its span. */
+    Span from(long offset) {
+        return offset < endOffset
+                ? spanAt(offset).within(offset, Long.MAX_VALUE)
+                : Span.untouched(offset, Long.MAX_VALUE);
+    }
+
+    /** Blocks records that were never in flight. They join those before them, so that a backlog is one span. */
+    void block(long firstOffset, long lastOffset) {
+        Span before = firstOffset > startOffset && firstOffset <= endOffset ? spanAt(firstOffset - 1) : null;
+        boolean joins = before != null && before.state() == RecordState.BLOCKED && before.lot() == null;
+        put(Span.untouched(joins ? before.firstOffset() : firstOffset, lastOffset)
+                .as(RecordState.BLOCKED));
+    }
+
+    /** Returns finished records together with their finished neighbours. */
+    Span withNeighbours(Span finished) {
+        Span joined = finished;
+        for (Span span : between(finished.firstOffset() - 1, after(finished.lastOffset(), 1))) {
+            if (span.state().isFinished()) {
+                joined = joined.joining(spanAt(span.firstOffset()));
+            }
+        }
+        return joined;
     }
 
     /** A copy of the spans in a range, cut to fit it. */
@@ -106,7 +137,7 @@ final class Window {
         return held.first();
     }
 
-    /** Replaces the state of unfinished records. The end moves to include them, and the start past finished ones. */
+    /** Replaces the state of records. The end moves to include them, and the start past finished ones. */
     void put(Span span) {
         Invariant.check(
                 span.firstOffset() >= startOffset,
@@ -117,7 +148,7 @@ final class Window {
         if (span.firstOffset() > endOffset) {
             add(Span.untouched(endOffset, span.firstOffset() - 1));
         }
-        cutOut(span.firstOffset(), Math.min(span.lastOffset(), endOffset - 1));
+        cutOut(span);
         add(span);
         endOffset = Math.max(endOffset, span.lastOffset() + 1);
         while (startOffset < endOffset && spanAt(startOffset).state().isFinished()) {
@@ -127,11 +158,13 @@ final class Window {
         }
     }
 
-    private void cutOut(long firstOffset, long lastOffset) {
+    private void cutOut(Span next) {
+        long firstOffset = next.firstOffset();
+        long lastOffset = Math.min(next.lastOffset(), endOffset - 1);
         long offset = firstOffset;
         while (offset <= lastOffset) {
             Span old = spanAt(offset);
-            Invariant.check(!old.state().isFinished(), "a finished record stays finished");
+            Invariant.check(!old.state().isFinished() || next.state().isFinished(), "a finished record stays finished");
             remove(old);
             if (old.firstOffset() < firstOffset) {
                 add(old.within(old.firstOffset(), firstOffset - 1));
@@ -154,6 +187,8 @@ final class Window {
             available.put(span.lastOffset(), span);
         } else if (span.hold() != null) {
             held.add(span);
+        } else if (span.state().isFinished()) {
+            finishedSpanCount++;
         }
     }
 
@@ -164,6 +199,8 @@ final class Window {
             available.remove(span.lastOffset());
         } else if (span.hold() != null) {
             held.remove(span);
+        } else if (span.state().isFinished()) {
+            finishedSpanCount--;
         }
     }
 }

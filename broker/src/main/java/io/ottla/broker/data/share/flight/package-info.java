@@ -11,5 +11,6 @@
  * <p>A {@code Selection} chooses the records for a fetch. {@code StateWrites} brings the changes to the share
  * coordinator, and holds answers and dead letters back until they are stored. The cost grows with the number of ranges,
  * whatever the number of records in them. Only {@code KeyOrder}, for groups that keep each key's order, looks at each record.
+ * Its window may span far more offsets, within the limits of its {@code Lookahead}.
  */
 package io.ottla.broker.data.share.flight;

@@ -9,10 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** The unpacked records in the window of one share partition, as far as they have room. Owned by a shard. */
+/** The unpacked records of one share partition, as far as they have room. Owned by a shard. */
 public final class KeptBatches {
     private static final int BYTES_MAX = 16 << 20;
     private static final int OBJECT_BYTES = 150;
@@ -38,19 +40,51 @@ public final class KeptBatches {
         return Math.min(room.bytesLeft, BYTES_MAX - bytes);
     }
 
-    /** Keeps a batch if it has room, and follows the others. */
+    /** The room if all batches were dropped. */
+    public long bytesMax() {
+        return bytes + bytesLeft();
+    }
+
+    /** Keeps a batch if it has room. It replaces those that it overlaps. */
     public void add(UnpackedBatch batch) {
-        boolean follows = byLastOffset.isEmpty() || byLastOffset.lastKey() < batch.firstOffset();
-        if (follows && OBJECT_BYTES + batch.heapBytes() <= bytesLeft()) {
+        Map.Entry<Long, UnpackedBatch> next = byLastOffset.ceilingEntry(batch.firstOffset());
+        while (next != null && next.getValue().firstOffset() <= batch.lastOffset()) {
+            drop(next.getKey());
+            next = byLastOffset.higherEntry(next.getKey());
+        }
+        if (fits(batch)) {
             byLastOffset.put(batch.lastOffset(), batch);
             count(OBJECT_BYTES + batch.heapBytes());
         }
     }
 
+    /** Drops idle batches until another one fits. The last go first, since the oldest records are delivered first. */
+    public void makeRoom(UnpackedBatch batch, Predicate<UnpackedBatch> isIdle) {
+        Map.Entry<Long, UnpackedBatch> last = byLastOffset.lastEntry();
+        while (last != null && !fits(batch)) {
+            if (isIdle.test(last.getValue())) {
+                drop(last.getKey());
+            }
+            last = byLastOffset.lowerEntry(last.getKey());
+        }
+    }
+
+    private boolean fits(UnpackedBatch batch) {
+        return OBJECT_BYTES + batch.heapBytes() <= bytesLeft();
+    }
+
+    public void dropIf(Predicate<UnpackedBatch> isDone) {
+        byLastOffset.values().stream().filter(isDone).toList().forEach(batch -> drop(batch.lastOffset()));
+    }
+
     public void dropBefore(long offset) {
         while (!byLastOffset.isEmpty() && byLastOffset.firstKey() < offset) {
-            count(-OBJECT_BYTES - byLastOffset.pollFirstEntry().getValue().heapBytes());
+            drop(byLastOffset.firstKey());
         }
+    }
+
+    private void drop(long lastOffset) {
+        count(-OBJECT_BYTES - byLastOffset.remove(lastOffset).heapBytes());
     }
 
     private void count(long change) {
@@ -71,20 +105,23 @@ public final class KeptBatches {
      * Offers the batches of the next available records, up to the first that is missing here.
      *
      * @param takesAnySize true if the first batch may be larger than {@code maxBytes}
+     * @return the offset of the missing record, if one has ended the offer
      */
-    public void offer(Selection selection, long boundOffset, int maxBytes, boolean takesAnySize) {
+    public OptionalLong offer(Selection selection, long boundOffset, int maxBytes, boolean takesAnySize) {
         long used = 0;
         while (selection.wantsMore()) {
             UnpackedBatch batch = at(selection.nextOffset());
-            if (batch == null || batch.lastOffset() >= boundOffset) {
-                return;
+            if (batch == null) {
+                return OptionalLong.of(selection.nextOffset());
             }
-            if (used + batch.sizeInBytes() > maxBytes && !(used == 0 && takesAnySize)) {
-                return;
+            boolean fits = used + batch.sizeInBytes() <= maxBytes || (used == 0 && takesAnySize);
+            if (!fits || batch.lastOffset() >= boundOffset) {
+                break;
             }
             used += batch.sizeInBytes();
             selection.offer(batch.firstOffset(), batch.lastOffset(), false);
         }
+        return OptionalLong.empty();
     }
 
     /** Batches with just the records that were chosen from those on offer. */

@@ -53,10 +53,6 @@ public final class KeyScan implements BatchTaker {
         this.nextOffset = firstOffset;
     }
 
-    public int recordsMax() {
-        return recordsMax;
-    }
-
     @Override
     public boolean wantsMore() {
         return endOffset < roomEndOffset;

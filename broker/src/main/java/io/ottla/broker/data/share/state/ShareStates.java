@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * time may overtake each other.
  */
 public interface ShareStates {
+    /** The topic that holds the states. */
+    String TOPIC = "__share_group_state";
+
     /** Stands for a start offset or a count that is not known. */
     int UNKNOWN = -1;
 

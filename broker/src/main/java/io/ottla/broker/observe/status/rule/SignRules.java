@@ -215,8 +215,9 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.KEY_HOLDS_UP, key + " holds up " + group + " in " + firstPartition() + others)
                 .because(
                         "Its record at offset " + words[0]
-                                + " is unfinished, and the window after it is full. The record is slow or fails, or the key has most of the records.")
-                .remedy("Mend the worker for that record, or raise share.partition.max.record.locks of the group.");
+                                + " is unfinished, and so many wait behind it that the broker looks no further. Other keys go on as that backlog shrinks.")
+                .remedy(
+                        "If this offset stays, mend the worker for that record. If it rises, make the key's work faster, or choose a finer key. If the broker is short of memory, raise OTTLA_HEAP.");
     }
 
     private Finding mirrorStopped() {

@@ -55,7 +55,7 @@ public final class Signs {
     }
 
     public static Sign of(HoldUp holdUp) {
-        String detail = holdUp.oldest().offset() + " " + holdUp.oldest().key().text();
+        String detail = holdUp.backlog().offset() + " " + holdUp.backlog().key().text();
         return new Sign(
                 Sign.Type.KEY_HOLDS_UP, Optional.of(holdUp.partition()), Optional.of(holdUp.groupId()), 1, detail);
     }

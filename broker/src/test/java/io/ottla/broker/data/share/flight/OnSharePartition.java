@@ -17,7 +17,7 @@ abstract class OnSharePartition {
     static final int RENEW = 4;
     static final int LOCK_MS = 30_000;
     static final Backoff AT_ONCE = new Backoff(0, 0);
-    static final ShareLimits USUAL = new ShareLimits(LOCK_MS, 5, 100, true, true, AT_ONCE, false);
+    static final ShareLimits USUAL = new ShareLimits(LOCK_MS, 5, 100, true, true, AT_ONCE, false, Lookahead.NONE);
 
     final OutlinedLog log = new OutlinedLog();
     final NaiveStore store = new NaiveStore();

@@ -22,7 +22,7 @@ class RedeliveryTest extends OnSharePartition {
 
     @Test
     void failingRecordsComeInEverSmallerPartsAndAtLastAlone() {
-        partition.limits(new ShareLimits(LOCK_MS, 7, 100, true, false, AT_ONCE, false));
+        partition.limits(new ShareLimits(LOCK_MS, 7, 100, true, false, AT_ONCE, false, Lookahead.NONE));
         log.append(3, 5);
         List<String> deliveries = new ArrayList<>();
         for (int attempt = 0; attempt < 12; attempt++) {
@@ -35,7 +35,7 @@ class RedeliveryTest extends OnSharePartition {
 
     @Test
     void twoAttemptsAreNeverNarrowed() {
-        partition.limits(new ShareLimits(LOCK_MS, 2, 100, true, true, AT_ONCE, false));
+        partition.limits(new ShareLimits(LOCK_MS, 2, 100, true, true, AT_ONCE, false, Lookahead.NONE));
         log.append(8);
         fetch("a");
         pass(LOCK_MS);
@@ -46,7 +46,7 @@ class RedeliveryTest extends OnSharePartition {
 
     @Test
     void theBackoffDoublesUpToItsLimit() {
-        partition.limits(new ShareLimits(LOCK_MS, 5, 100, true, true, new Backoff(100, 500), false));
+        partition.limits(new ShareLimits(LOCK_MS, 5, 100, true, true, new Backoff(100, 500), false, Lookahead.NONE));
         log.append(1);
         fetch("a");
         for (int delayMs : List.of(100, 200, 400, 500)) {

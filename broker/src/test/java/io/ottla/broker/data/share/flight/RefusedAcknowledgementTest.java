@@ -43,7 +43,7 @@ class RefusedAcknowledgementTest extends OnSharePartition {
 
     @Test
     void aGroupCanForbidRenewals() {
-        partition.limits(new ShareLimits(LOCK_MS, 5, 100, false, true, AT_ONCE, false));
+        partition.limits(new ShareLimits(LOCK_MS, 5, 100, false, true, AT_ONCE, false, Lookahead.NONE));
         log.append(1);
         fetch("a");
         assertThat(acknowledge("a", range(0, 0, RENEW))).isEqualTo(ErrorCode.INVALID_RECORD_STATE);

@@ -133,7 +133,8 @@ class SharePartitionModelTest {
                     random.nextInt(5) > 0,
                     random.nextBoolean(),
                     new Backoff(random.nextBoolean() ? 0 : 50 * random.nextInt(1, 4), random.nextInt(800)),
-                    false);
+                    false,
+                    Lookahead.NONE);
         }
     }
 }
