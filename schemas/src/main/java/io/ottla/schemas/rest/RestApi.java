@@ -101,12 +101,13 @@ public final class RestApi {
 
     private Routed route(Request request, Registry registry, Rights rights) {
         Address address = Address.of(request);
-        Lacking.checkParameters(address);
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         boolean isKnownPath = false;
         for (Route route : routes) {
             Optional<Map<String, String>> variables = route.match(address.segments());
             if (variables.isPresent() && route.method().equals(method)) {
+                // Not for unknown paths: serializers ask for associations first, and go on only after a 404.
+                Lacking.checkParameters(address);
                 return new Routed(route, new Call(address, variables.get(), request.body(), registry, parser, rights));
             }
             isKnownPath |= variables.isPresent();

@@ -61,6 +61,12 @@ class WishesTest {
     }
 
     @Test
+    void serializersLearnThatThereAreNoAssociations() {
+        assertThat(registry.ask("GET /associations/resources/-/orders?resourceType=topic&associationType=value"))
+                .isEqualTo("404");
+    }
+
+    @Test
     void nullRemovesASetting() {
         registry.ask("PUT /config/s", "{'compatibility':'NONE','alias':'t'}");
 
