@@ -89,6 +89,20 @@ class MirrorStockTest {
     }
 
     @Test
+    void aRegistryOfThisClusterDoesNotStandForThatOfTheSource() throws Exception {
+        source.create("_schemas", Map.of("cleanup.policy", "compact"));
+        mirror.create("_schemas", Map.of("cleanup.policy", "compact"));
+        sites.succeed("start", "old", "--topics", "in");
+
+        CommandRun refusal = promotions.refuse("topic:_schemas");
+        assertThat(refusal.out()).contains("Delete the topic of that name here");
+        mirror.admin.deleteTopics(List.of("_schemas")).all().get();
+        promotions.follow(refusal);
+
+        assertThat(promotions.succeed()).contains("Promoted 2 topics");
+    }
+
+    @Test
     void aPromotionAtOnceTellsTheLastStock() throws Exception {
         source.create("app-counts-changelog", Map.of());
         sites.succeed("start", "old", "--topics", "in");

@@ -90,8 +90,8 @@ final class LeftTopics {
                                 name.strip(), "takes the dead letters of the group " + group.id(), group.topics()));
             }
         }
-        // A registry here may have got the schemas by an import.
-        if (round.topic(SchemaTopic.NAME) == null && !round.followedTopics().isEmpty()) {
+        // A registry here may have the same ids for other schemas.
+        if (!round.followedTopics().isEmpty()) {
             need(SchemaTopic.NAME, "has the schemas of a registry", round.followedTopics());
         }
     }
