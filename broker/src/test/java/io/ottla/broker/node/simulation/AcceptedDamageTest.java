@@ -3,15 +3,21 @@ package io.ottla.broker.node.simulation;
 import static io.ottla.broker.node.simulation.ScriptedPartition.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -195,6 +201,46 @@ class AcceptedDamageTest {
                 assertThat(ALL).allMatch(node -> partition.offsets(node).size() == BATCHES + 1);
             }
         });
+    }
+
+    @Test
+    @Seeded(4)
+    void readersGetEachBatchThatAnyReplicaHas(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.configure("unclean.leader.election.enable", "true");
+                partition.fill(BATCHES);
+                SplittableRandom random = new SplittableRandom(seed);
+                Set<Long> sound = new TreeSet<>();
+                for (int node : ALL) {
+                    for (int offset = 0; offset < BATCHES; offset++) {
+                        if (offset >= 3 && offset < 9 && random.nextInt(3) > 0) {
+                            partition.flip(node, offset / 3, offset % 3);
+                        } else {
+                            sound.add((long) offset);
+                        }
+                    }
+                }
+                partition.cluster.network().advance(600_000);
+
+                assertThat(readAll(partition)).containsExactlyElementsOf(sound);
+            }
+        });
+    }
+
+    /** Returns the offsets that a consumer gets from whichever node leads. */
+    private static List<Long> readAll(ScriptedPartition partition) {
+        List<Long> offsets = new ArrayList<>();
+        advanceUntil(partition, () -> {
+            long next = offsets.isEmpty() ? 0 : offsets.getLast() + 1;
+            if (partition.state().hasLeader()) {
+                Records.batches(partition.read(partition.state().leader(), next).records()).stream()
+                        .takeWhile(RecordBatch::isCrcValid)
+                        .forEach(batch -> offsets.add(batch.baseOffset()));
+            }
+            return offsets.contains(BATCHES - 1L);
+        });
+        return offsets;
     }
 
     private static boolean isSkipped(ScriptedPartition partition, long offset) {
