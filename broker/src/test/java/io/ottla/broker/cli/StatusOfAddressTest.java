@@ -1,15 +1,21 @@
 package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.cli.connect.Surveyor;
+import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.observe.status.survey.Survey;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,11 +65,7 @@ class StatusOfAddressTest {
 
     @Test
     void aBrokerOfAnotherClusterIsNotTakenForTheOneThatWasDialled() {
-        Settings stranger = Settings.builder()
-                .listen("127.0.0.1", otherPort)
-                .temporaryData()
-                .build();
-        try (Ottla other = Ottla.start(stranger)) {
+        try (Ottla other = startStranger(otherPort)) {
             try (Ottla broker = start(otherPort)) {
                 assertThat(finding())
                         .contains("a broker of another cluster answers", "correct its advertised.listeners");
@@ -72,6 +74,24 @@ class StatusOfAddressTest {
                 StatusRun.until(0, "All is well: 1 broker", dialled, ANY_DISK);
             }
         }
+    }
+
+    @Test
+    void aCommandThatGoesOnStaysWithItsCluster() throws Exception {
+        Surveyor surveyor = new Surveyor(ClientSecurity.NONE, List.of(new PeerAddress("127.0.0.1", port)));
+        try (Ottla broker = start(port)) {
+            surveyor.survey(Survey.Purpose.STOP);
+        }
+        try (Ottla other = startStranger(port)) {
+            assertThatIOException()
+                    .isThrownBy(() -> surveyor.survey(Survey.Purpose.STOP))
+                    .withMessageContaining("a broker of another cluster");
+        }
+    }
+
+    private static Ottla startStranger(int at) {
+        return Ottla.start(
+                Settings.builder().listen("127.0.0.1", at).temporaryData().build());
     }
 
     private void forward(ServerSocket door) {
