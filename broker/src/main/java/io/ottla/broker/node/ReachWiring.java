@@ -8,6 +8,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.controller.image.BrokerRegistration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +68,13 @@ final class ReachWiring implements BrokerPart {
 
     @Override
     public List<Sign> signs() {
-        return watch.stream()
-                .flatMap(known -> known.unreached().stream()
-                        .map(id -> Sign.ofBroker(Sign.Type.UNREACHED, id, known.describe(id))))
-                .toList();
+        List<Sign> signs = new ArrayList<>();
+        watch.ifPresent(known -> known.unreached().forEach(id -> {
+            signs.add(Sign.ofBroker(Sign.Type.UNREACHED, id, known.describe(id)));
+            if (known.losesLargePackets(id)) {
+                signs.add(Sign.ofBroker(Sign.Type.LARGE_PACKETS_LOST, id, ""));
+            }
+        }));
+        return signs;
     }
 }

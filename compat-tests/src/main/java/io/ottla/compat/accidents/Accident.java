@@ -18,6 +18,14 @@ public enum Accident {
             "a firewall drops a leader's broker port",
             Firewall::prepare,
             nodes -> Firewall.blockedPort(nodes, nodes.activeController() % 3 + 1)),
+    WRONG_MTU(
+            "a firewall drops a leader's packets of over 1,400 bytes",
+            Firewall::prepareWithControllers,
+            nodes -> Firewall.wrongMtu(nodes, nodes.activeController() % 3 + 1)),
+    WRONG_MTU_OF_CONTROLLER(
+            "the same, and the leader is the active controller",
+            Firewall::prepareWithControllers,
+            nodes -> Firewall.wrongMtu(nodes, nodes.activeController())),
     SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
     CRAWLING_DISK("a disk takes 3 s for each write", Slowness::prepareTwoDisks, Slowness::onCrawlingDisk),
     BUSY_FAILOVER(

@@ -31,6 +31,13 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
         if (state.hangOf(id).isPresent()) {
             return Optional.of("has a disk that hangs");
         }
+        Optional<Integer> suspect = PacketLoss.in(state).suspectFor(id);
+        if (suspect.isPresent()) {
+            return Optional.of(
+                    suspect.get() == id
+                            ? "loses large packets"
+                            : "cannot exchange large packets with broker " + suspect.get());
+        }
         return switch (state.broker(id).map(Broker::presence).orElse(Presence.DOWN)) {
             case DOWN -> Optional.of("is down");
             case SILENT -> Optional.of("does not answer");
@@ -63,11 +70,17 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
     }
 
     String remedy() {
-        if (!stopped().isEmpty()) {
-            return "Bring back " + Words.numbered("broker", stopped()) + ".";
+        PacketLoss loss = PacketLoss.in(state);
+        List<Integer> gone =
+                stopped().stream().filter(id -> !loss.isSuspect(id)).toList();
+        if (!gone.isEmpty()) {
+            return "Bring back " + Words.numbered("broker", gone) + ".";
         }
-        List<Integer> faulty =
-                brokers.stream().filter(id -> faultOf(id).isPresent()).toList();
+        List<Integer> faulty = brokers.stream()
+                .filter(id -> faultOf(id).isPresent())
+                .map(id -> loss.suspectFor(id).orElse(id))
+                .distinct()
+                .toList();
         return faulty.isEmpty()
                 ? "Wait until the replicas are in sync. If this lasts, check the log, the disks and the network of "
                         + Words.numbered("broker", brokers) + "."

@@ -31,8 +31,9 @@ final class NodeRules {
 
     static List<Finding> apply(ClusterState state) {
         List<Finding> findings = new ArrayList<>();
-        state.quorum().ifPresent(quorum -> findings.addAll(ofQuorum(state, quorum)));
-        state.brokers().forEach(broker -> ofPresence(state, broker).ifPresent(findings::add));
+        PacketLoss loss = PacketLoss.in(state);
+        state.quorum().ifPresent(quorum -> findings.addAll(ofQuorum(state, quorum, loss)));
+        state.brokers().forEach(broker -> ofPresence(state, broker, loss).ifPresent(findings::add));
         return findings;
     }
 
@@ -43,13 +44,14 @@ final class NodeRules {
                 .remedy("Start a majority of the controllers, and check that all nodes reach them.");
     }
 
-    private static List<Finding> ofQuorum(ClusterState state, Quorum quorum) {
+    private static List<Finding> ofQuorum(ClusterState state, Quorum quorum, PacketLoss loss) {
         if (!quorum.isActive()) {
             return List.of(noController());
         }
-        // A node that is also a broker, and does not run, has a finding as that.
+        // A node that is also a broker, and does not run or loses packets, has a finding as that.
         return quorum.away().stream()
                 .filter(voter -> state.broker(voter.id()).map(Broker::isRunning).orElse(true))
+                .filter(voter -> !loss.isSuspect(voter.id()))
                 .map(NodeRules::away)
                 .toList();
     }
@@ -82,12 +84,13 @@ final class NodeRules {
     }
 
     /** One finding at most, since a disk that hangs or a closed port also makes a broker look silent or down. */
-    private static Optional<Finding> ofPresence(ClusterState state, Broker broker) {
+    private static Optional<Finding> ofPresence(ClusterState state, Broker broker, PacketLoss loss) {
         return state.hangOf(broker.id())
                 .map(words -> hangs(broker, words))
+                .or(() -> loss.about(broker.id()))
                 .or(() -> AddressRules.apply(state, broker))
                 .or(() -> switch (broker.presence()) {
-                    case RUNNING -> unreached(state, broker);
+                    case RUNNING -> unreached(state, broker, loss);
                     case DOWN -> Optional.of(down(state, broker));
                     case SILENT -> Optional.of(silent(state, broker));
                 });
@@ -101,8 +104,10 @@ final class NodeRules {
     }
 
     /** The fault is that of the broker that several others miss. If only one misses it, that one is named. */
-    private static Optional<Finding> unreached(ClusterState state, Broker broker) {
-        List<Broker> others = state.missing(broker.id());
+    private static Optional<Finding> unreached(ClusterState state, Broker broker, PacketLoss loss) {
+        List<Broker> others = state.missing(broker.id()).stream()
+                .filter(other -> !loss.isBetween(other.id(), broker.id()))
+                .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }

@@ -28,7 +28,14 @@ record SignRules(int brokerId, Sign sign) {
     /** Returns null for a sign that {@link NodeRules}, {@link DiskRules} or {@link MirrorRules} judges. */
     private Finding finding() {
         return switch (sign.type()) {
-            case DISK_HANGS, UNREACHED, DISK_SLOW, DISK_FILLS, REPLICA_FULL, REPLICA_SLOW, MIRROR_LAG -> null;
+            case DISK_HANGS,
+                    UNREACHED,
+                    LARGE_PACKETS_LOST,
+                    DISK_SLOW,
+                    DISK_FILLS,
+                    REPLICA_FULL,
+                    REPLICA_SLOW,
+                    MIRROR_LAG -> null;
             case REPLICA_DAMAGED -> damaged();
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();

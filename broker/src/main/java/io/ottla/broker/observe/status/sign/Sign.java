@@ -48,6 +48,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         OFFSETS_STRANDED,
         /** The amount is the id of the other broker. The detail has its address, and what to check. */
         UNREACHED,
+        /** Explains an {@link #UNREACHED}: small messages pass. The amount is the id of the other broker. */
+        LARGE_PACKETS_LOST,
         /** The detail is its first offset. */
         TRANSACTION_HANGS,
         TRANSACTION_ABORTED,

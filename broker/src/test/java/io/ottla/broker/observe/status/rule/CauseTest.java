@@ -16,6 +16,7 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,48 @@ class CauseTest {
 
         facts.broker(2, Presence.SILENT, new SocketTimeoutException());
         assertThat(cause(Kind.BROKER_SILENT, "does not answer").remedy()).startsWith("Open that port");
+    }
+
+    private static Sign[] losesLargePackets(int... others) {
+        return IntStream.of(others)
+                .boxed()
+                .flatMap(id -> Stream.of(Sign.Type.UNREACHED, Sign.Type.LARGE_PACKETS_LOST)
+                        .map(type -> Sign.ofBroker(type, id, "")))
+                .toArray(Sign[]::new);
+    }
+
+    @Test
+    void theBrokerWithMostLinksThatDropLargePacketsHasTheFault() {
+        facts.says(1, losesLargePackets(2)).says(2, losesLargePackets(1, 3)).says(3, losesLargePackets(2));
+        facts.quorum = Facts.voters(Quorum.State.CAUGHT_UP, Quorum.State.BEHIND, Quorum.State.CAUGHT_UP);
+        assertThat(cause(Kind.BROKER_UNREACHED, "loses large packets").sentence())
+                .isEqualTo("The network of broker 2 drops large packets");
+
+        facts.broker(2, Presence.SILENT, new SocketTimeoutException());
+        assertThat(cause(Kind.BROKER_UNREACHED, "loses large packets").remedy()).startsWith("Correct the MTU");
+
+        facts.topics.clear();
+        facts.topic("t", ALL, List.of(2), 2);
+        assertThat(facts.findings().getFirst().remedy()).isEqualTo("Follow the finding about broker 2.");
+    }
+
+    @Test
+    void bothEndsOfASingleLinkThatDropsLargePacketsAreNamed() {
+        facts.says(2, losesLargePackets(3)).says(3, losesLargePackets(2));
+
+        assertThat(cause(Kind.BROKER_UNREACHED, "loses large packets").sentence())
+                .contains("between broker 2 and broker 3");
+    }
+
+    @Test
+    void noBrokerBehindAForwardedPortIsToBeStarted() {
+        facts.broker(2, Presence.SILENT, new ConnectException()).answersOnlyAt(1, "localhost:1");
+
+        assertThat(facts.findings())
+                .filteredOn(one -> one.kind() == Kind.BROKER_SILENT)
+                .hasSize(2)
+                .allMatch(one ->
+                        one.remedy().contains("forwarded port") && !one.remedy().contains("Start"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.storage.TopicPartition;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,16 @@ public final class Facts {
         return this;
     }
 
-    /** Gives a running broker a sign. */
-    public Facts says(int id, Sign sign) {
-        brokers.put(id, new Broker(id, "host:" + id, Presence.RUNNING, Optional.empty(), List.of(), List.of(sign)));
+    public Facts answersOnlyAt(int id, String address) {
+        Optional<Silence> silence =
+                Optional.of(Silence.of(new ConnectException()).butAnswersAt(address));
+        brokers.put(id, new Broker(id, "host:" + id, Presence.RUNNING, silence, List.of(), List.of()));
+        return this;
+    }
+
+    /** Gives a running broker signs. */
+    public Facts says(int id, Sign... signs) {
+        brokers.put(id, new Broker(id, "host:" + id, Presence.RUNNING, Optional.empty(), List.of(), List.of(signs)));
         return this;
     }
 

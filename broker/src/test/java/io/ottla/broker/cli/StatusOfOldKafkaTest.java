@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 /** A broker that lacks an API of the command is too old. Neither TLS nor the login is at fault. */
-class OldKafkaTest {
+class StatusOfOldKafkaTest {
     @Test
     void statusNamesTheOldestRelease() throws IOException {
         try (ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {

@@ -1,0 +1,80 @@
+package io.ottla.broker.observe.status.rule;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Subject;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.Sign;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The links between brokers that drop large packets. Both ends of such a link complain. The fault is at the end that has
+ * more of them.
+ *
+ * @param partners for each broker with such links, the brokers at their other ends
+ */
+record PacketLoss(Map<Integer, SortedSet<Integer>> partners) {
+    static PacketLoss in(ClusterState state) {
+        Map<Integer, SortedSet<Integer>> partners = new TreeMap<>();
+        for (Broker broker : state.brokers()) {
+            for (Sign sign : broker.signs()) {
+                if (sign.type() == Sign.Type.LARGE_PACKETS_LOST) {
+                    int other = (int) sign.amount();
+                    partners.computeIfAbsent(broker.id(), any -> new TreeSet<>())
+                            .add(other);
+                    partners.computeIfAbsent(other, any -> new TreeSet<>()).add(broker.id());
+                }
+            }
+        }
+        return new PacketLoss(partners);
+    }
+
+    private SortedSet<Integer> partnersOf(int id) {
+        return partners.getOrDefault(id, new TreeSet<>());
+    }
+
+    boolean isBetween(int one, int other) {
+        return partnersOf(one).contains(other);
+    }
+
+    /** The broker whose finding explains the links of this one. Of two equal ends, it is that with the lower id. */
+    Optional<Integer> suspectFor(int id) {
+        if (!partners.containsKey(id)) {
+            return Optional.empty();
+        }
+        int suspect = id;
+        for (int other : partnersOf(id)) {
+            int more = partnersOf(other).size() - partnersOf(suspect).size();
+            suspect = more > 0 || (more == 0 && other < suspect) ? other : suspect;
+        }
+        return Optional.of(suspect);
+    }
+
+    boolean isSuspect(int id) {
+        return suspectFor(id).equals(Optional.of(id));
+    }
+
+    /** Returns empty unless this broker is a suspect. */
+    Optional<Finding> about(int id) {
+        if (!isSuspect(id)) {
+            return Optional.empty();
+        }
+        String others = Words.numbered("broker", partnersOf(id));
+        boolean isAlone = partnersOf(id).stream()
+                .allMatch(other -> partnersOf(other).size() < partnersOf(id).size());
+        String sentence = isAlone
+                ? "The network of broker " + id + " drops large packets"
+                : "The network between broker " + id + " and " + others + " drops large packets";
+        return Optional.of(Finding.of(Kind.BROKER_UNREACHED, Subject.ofNode(id), sentence)
+                .because("Small messages pass between it and " + others
+                        + ", and large ones do not, as with a wrong MTU.")
+                .remedy("Correct the MTU of " + (isAlone ? "its machine" : "their machines")
+                        + ", or the firewall or tunnel that drops the packets. No restart is needed."));
+    }
+}
