@@ -7,32 +7,38 @@ import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.sign.Sign;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The links between brokers that drop large packets. Both ends of such a link complain. The fault is at the end that has
  * more of them.
  *
  * @param partners for each broker with such links, the brokers at their other ends
+ * @param witnesses the brokers that complain
  */
-record PacketLoss(Map<Integer, SortedSet<Integer>> partners) {
+record PacketLoss(Map<Integer, SortedSet<Integer>> partners, Set<Integer> witnesses) {
     static PacketLoss in(ClusterState state) {
         Map<Integer, SortedSet<Integer>> partners = new TreeMap<>();
+        Set<Integer> witnesses = new TreeSet<>();
         for (Broker broker : state.brokers()) {
             for (Sign sign : broker.signs()) {
                 if (sign.type() == Sign.Type.LARGE_PACKETS_LOST) {
                     int other = (int) sign.amount();
+                    witnesses.add(broker.id());
                     partners.computeIfAbsent(broker.id(), any -> new TreeSet<>())
                             .add(other);
                     partners.computeIfAbsent(other, any -> new TreeSet<>()).add(broker.id());
                 }
             }
         }
-        return new PacketLoss(partners);
+        return new PacketLoss(partners, witnesses);
     }
 
     private SortedSet<Integer> partnersOf(int id) {
@@ -43,17 +49,15 @@ record PacketLoss(Map<Integer, SortedSet<Integer>> partners) {
         return partnersOf(one).contains(other);
     }
 
-    /** The broker whose finding explains the links of this one. Of two equal ends, it is that with the lower id. */
+    /** The broker whose finding explains the links of this one. Of two equal ends, it is the first that complains. */
     Optional<Integer> suspectFor(int id) {
         if (!partners.containsKey(id)) {
             return Optional.empty();
         }
-        int suspect = id;
-        for (int other : partnersOf(id)) {
-            int more = partnersOf(other).size() - partnersOf(suspect).size();
-            suspect = more > 0 || (more == 0 && other < suspect) ? other : suspect;
-        }
-        return Optional.of(suspect);
+        return Stream.concat(Stream.of(id), partnersOf(id).stream())
+                .max(Comparator.comparing((Integer end) -> partnersOf(end).size())
+                        .thenComparing(witnesses::contains)
+                        .thenComparing(Comparator.reverseOrder()));
     }
 
     boolean isSuspect(int id) {
