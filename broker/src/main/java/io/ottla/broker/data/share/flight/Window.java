@@ -104,12 +104,19 @@ final class Window {
     /** Returns finished records together with their finished neighbours. */
     Span withNeighbours(Span finished) {
         Span joined = finished;
-        for (Span span : between(finished.firstOffset() - 1, after(finished.lastOffset(), 1))) {
-            if (span.state().isFinished()) {
-                joined = joined.joining(spanAt(span.firstOffset()));
-            }
+        while (isFinishedAt(joined.firstOffset() - 1)) {
+            joined = joined.joining(spanAt(joined.firstOffset() - 1));
+        }
+        while (isFinishedAt(joined.lastOffset() + 1)) {
+            joined = joined.joining(spanAt(joined.lastOffset() + 1));
         }
         return joined;
+    }
+
+    private boolean isFinishedAt(long offset) {
+        return offset >= startOffset
+                && offset < endOffset
+                && spanAt(offset).state().isFinished();
     }
 
     /** A copy of the spans in a range, cut to fit it. */

@@ -34,6 +34,11 @@ class KeyOrderModelTest {
         seeds.forEach(seed -> new Run(new Random(seed)).run());
     }
 
+    @Test
+    void storedNeighboursThatComeToBeAlikeCountAsOneRange() {
+        new Run(new Random(1_040)).run();
+    }
+
     private static final class Run {
         private final Random random;
         private final ShareLimits limits;
