@@ -55,7 +55,7 @@ record PacketLoss(Map<Integer, SortedSet<Integer>> partners, Set<Integer> witnes
             return Optional.empty();
         }
         return Stream.concat(Stream.of(id), partnersOf(id).stream())
-                .max(Comparator.comparing((Integer end) -> partnersOf(end).size())
+                .max(Comparator.comparingInt((Integer end) -> partnersOf(end).size())
                         .thenComparing(witnesses::contains)
                         .thenComparing(Comparator.reverseOrder()));
     }
