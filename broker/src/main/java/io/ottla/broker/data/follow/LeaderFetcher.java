@@ -283,6 +283,21 @@ final class LeaderFetcher {
     private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
         isWaiting = false;
         isHurried = false;
+        try {
+            take(outcome, turn);
+        } catch (RuntimeException unforeseen) {
+            // Nothing else would send the next request. A new session names all partitions at their present ends.
+            session.restart();
+            pause(settings.backoffMs(), turn);
+            LOG.error("Could not process an answer of broker {}, and asks again", leader, unforeseen);
+        }
+        while (!afterAnswer.isEmpty()) {
+            afterAnswer.remove().run();
+        }
+        turn.atEndOfBurst(this::goOn);
+    }
+
+    private void take(Outcome<FetchResponse> outcome, ShardTurn turn) {
         if (outcome instanceof Outcome.Answered<FetchResponse> answer) {
             FetchResponse response = answer.response();
             if (response.errorCode() == ErrorCode.NONE.code()) {
@@ -304,10 +319,6 @@ final class LeaderFetcher {
                     : 0;
             pause(Math.max(pauseMs, RECONNECT_PAUSE_MS), turn);
         }
-        while (!afterAnswer.isEmpty()) {
-            afterAnswer.remove().run();
-        }
-        turn.atEndOfBurst(this::goOn);
     }
 
     private void pause(long pauseMs, ShardTurn turn) {

@@ -94,6 +94,17 @@ class DroppedSessionTest {
     }
 
     @Test
+    void anAnswerThatCannotBeProcessedIsFollowedByANewSession() {
+        leader.sessionId = 7;
+        leader.answer(null);
+
+        broker.advance(2L * SETTINGS.backoffMs());
+
+        assertThat(leader.fetches).hasSize(1);
+        assertThat(leader.fetches.getFirst().sessionId()).isZero();
+    }
+
+    @Test
     void aRefusalWithoutASessionIsFollowedByAPause() {
         refuse(ErrorCode.UNKNOWN_TOPIC_ID);
         assertThat(leader.fetches).isEmpty();

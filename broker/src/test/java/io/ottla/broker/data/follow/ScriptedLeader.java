@@ -15,6 +15,7 @@ import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 
@@ -76,7 +77,7 @@ final class ScriptedLeader implements Leaders {
     void answer(PartitionData data) {
         FetchableTopicResponse topic = new FetchableTopicResponse()
                 .topicId(fetches.getFirst().topics().getFirst().topicId())
-                .partitions(List.of(data));
+                .partitions(Collections.singletonList(data));
         tell(new Outcome.Answered<>(new FetchResponse().sessionId(sessionId).responses(List.of(topic)), 17));
     }
 
