@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
+import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
@@ -47,6 +48,7 @@ public final class ColdRead {
     private int readBytes;
     private int goodBytes;
     private long nextOffset;
+    private boolean lackedFiles;
     private Optional<Damage> damage = Optional.empty();
 
     /** The extent of a check. */
@@ -98,6 +100,7 @@ public final class ColdRead {
                                 "Segment " + view.baseOffset() + " in " + source.folder() + " cannot be read: "
                                         + refused));
             } else {
+                lackedFiles = refused instanceof OutOfFilesException;
                 LOG.info("Could not read ahead in {}", source.folder(), refused);
             }
         } finally {
@@ -165,6 +168,11 @@ public final class ColdRead {
     /** The offset up to which the log is checked. Without progress and without damage, the read has failed. */
     public long nextOffset() {
         return nextOffset;
+    }
+
+    /** True if the read has failed only because the process could open no more files. */
+    public boolean lackedFiles() {
+        return lackedFiles;
     }
 
     Source source() {

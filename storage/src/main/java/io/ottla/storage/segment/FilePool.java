@@ -2,6 +2,7 @@ package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.OutOfFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -107,6 +108,22 @@ public final class FilePool {
         while (oldest != null) {
             oldest.close();
         }
+    }
+
+    /**
+     * Tells if the process can open a file now, by a look into a folder. If it cannot, this closes all files, so that
+     * the next try can succeed. For work that could not be undone after a failure.
+     */
+    public boolean canOpenIn(Path folder) {
+        try {
+            disk.list(folder);
+        } catch (OutOfFilesException none) {
+            closeAll();
+            return false;
+        } catch (IOException other) {
+            // The work meets the same error, and handles it.
+        }
+        return true;
     }
 
     /** Notes that {@code file} was closed. */

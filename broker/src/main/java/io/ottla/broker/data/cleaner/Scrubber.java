@@ -187,7 +187,9 @@ public final class Scrubber {
         long begunMs = turn.steadyMs();
         table.coldReads().scrub(partition, start.getAsLong(), PIECE_BYTES, (read, later) -> {
             position = new ScrubPosition(position.roundMs(), name, read.nextOffset());
-            failures = read.nextOffset() > start.getAsLong() || read.damage().isPresent() ? 0 : failures + 1;
+            boolean isChecked =
+                    read.nextOffset() > start.getAsLong() || read.damage().isPresent();
+            failures = isChecked || read.lackedFiles() ? 0 : failures + 1;
             checkedBytes.add(read.readBytes());
             spentMs += later.steadyMs() - begunMs;
             pause(read.readBytes(), later);

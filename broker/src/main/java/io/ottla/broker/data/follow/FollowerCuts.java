@@ -25,6 +25,7 @@ final class FollowerCuts {
     private static final Optional<String> OUTDATED = Optional.of("its log or its leader changed during a truncation");
     private static final Optional<String> LOG_FAILED = Optional.of("its log could not be truncated");
     private static final Optional<String> NO_ROOM = Optional.of("this broker's data folder has too little room");
+    private static final Optional<String> NO_FILES = Optional.of("this broker has too many open files");
 
     private final PartitionTable table;
     private final RecoveryPoints points;
@@ -137,6 +138,10 @@ final class FollowerCuts {
     void change(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         if (!isAvailable(partition)) {
             then.ended(OUTDATED);
+            return;
+        }
+        if (!table.environment().files().canOpenIn(partition.log().folder())) {
+            then.ended(NO_FILES);
             return;
         }
         long recoveryPoint = partition.log().recoveryPoint();
