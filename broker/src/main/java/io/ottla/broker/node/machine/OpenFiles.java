@@ -27,6 +27,12 @@ final class OpenFiles {
 
     private static final int MANY = 65_536;
 
+    /**
+     * The files of the JVM, of the controller, of connections to other nodes, and of the reserve for their connections.
+     * An eighth of a low limit is too little for them, so the segments give way.
+     */
+    private static final int OTHERS_MIN = 192;
+
     private OpenFiles() {}
 
     /** The number of segment files that may stay open. */
@@ -40,7 +46,16 @@ final class OpenFiles {
 
     static int forSegments(List<String> limits) {
         OptionalInt limit = limit(limits);
-        return limit.isEmpty() ? FEW : Math.clamp(limit.getAsInt() * 5L / 8, 1, MANY);
+        if (limit.isEmpty()) {
+            return FEW;
+        }
+        int files = limit.getAsInt();
+        int left = files - forConnections(limits) - OTHERS_MIN;
+        return Math.clamp(left, Math.ceilDiv(shareOfSegments(files), 2), shareOfSegments(files));
+    }
+
+    private static int shareOfSegments(int limit) {
+        return Math.clamp(limit * 5L / 8, 1, MANY);
     }
 
     /**
@@ -76,7 +91,7 @@ final class OpenFiles {
         OptionalInt limit = limit(limits);
         return limit.isEmpty()
                 ? Integer.MAX_VALUE
-                : Math.max(1, limit.getAsInt() - limit.getAsInt() / 8 - forSegments(limits));
+                : Math.max(1, limit.getAsInt() - limit.getAsInt() / 8 - shareOfSegments(limit.getAsInt()));
     }
 
     private static OptionalInt limit(List<String> limits) {

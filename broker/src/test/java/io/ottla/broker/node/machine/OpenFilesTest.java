@@ -15,9 +15,18 @@ class OpenFilesTest {
     private static final String BEFORE =
             "Max processes             95827                95827                processes ";
 
-    /** Segments get one file at least, and 65536 at most. */
+    /** Segments get one file at least, and 65536 at most. With a low limit, they leave more to the rest of the process. */
     @ParameterizedTest
-    @CsvSource({"20000,12500", "1024,640", "1,1", "1048576,65536", "unlimited,65536", "18446744073709551615,65536"})
+    @CsvSource({
+        "20000,12500",
+        "2048,1280",
+        "1024,576",
+        "256,80",
+        "1,1",
+        "1048576,65536",
+        "unlimited,65536",
+        "18446744073709551615,65536"
+    })
     void fiveEighthsOfTheFileLimitAreForSegments(String soft, int expected) {
         assertThat(OpenFiles.forSegments(List.of(BEFORE, line(soft)))).isEqualTo(expected);
     }
