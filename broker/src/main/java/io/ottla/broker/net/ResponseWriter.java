@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Encodes and sends the responses of one connection, in the given order, with as few buffers and system calls as
@@ -122,11 +123,11 @@ final class ResponseWriter {
         return checksWithoutProgress > FrameAssembler.STALLED_CHECKS;
     }
 
-    /** True if an unsent response has a file whose budget refuses such claims at present. */
-    boolean crowdsOut(FileBudget.Claim claim) {
+    /** True if an unsent response has a file that counts in such a budget. */
+    boolean hasFileIn(Predicate<FileBudget> budget) {
         return unsentFiles.stream()
                 .flatMap(List::stream)
-                .anyMatch(external -> ((LogSlice) external.records()).crowdsOut(claim));
+                .anyMatch(external -> ((LogSlice) external.records()).countsIn(budget));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.ottla.broker.net;
 
-import io.ottla.storage.segment.FileBudget.Claim;
+import io.ottla.storage.segment.FileBudget;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,12 +87,12 @@ final class Watchdog {
      */
     void closeIfStalled() {
         boolean readsNothing = writer.checkForStall();
-        if (readsNothing && writer.crowdsOut(Claim.MORE_FOR_CLIENT)) {
+        if (readsNothing && writer.hasFileIn(FileBudget::isShort)) {
             slowReaders.add(connection.info());
         } else {
             slowReaders.remove(connection.info());
         }
-        if (readsNothing && writer.crowdsOut(Claim.MORE_FOR_FOLLOWER)) {
+        if (readsNothing && writer.hasFileIn(files -> !files.grants(FileBudget.Claim.MORE_FOR_FOLLOWER))) {
             LOG.info(
                     "Closed the connection of {}: it does not read its responses, and their open files are needed",
                     connection.info());

@@ -12,6 +12,8 @@ import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.shard.Shards;
@@ -94,6 +96,11 @@ final class NetworkWiring implements BrokerPart {
     @Override
     public void begin() {
         server.accept();
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return server.crowds().stream().map(Signs::of).toList();
     }
 
     void refuseRequests(Optional<String> reason) {

@@ -37,7 +37,7 @@ class SlowReadersTest {
     }
 
     @Test
-    void itIsNamedWhileItHasHalfOfTheFiles() throws Exception {
+    void itIsNamedWhileFilesAreShort() throws Exception {
         try (TestServer server = new TestServer(IMPATIENT);
                 FrameClient client = server.connect()) {
             sendResponse(server, client, new FilePool(new FileDisk(), 2));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.function.Predicate;
 
 /**
  * A range of a segment's file that starts with a batch. It keeps the file open until {@link #release}, even if the
@@ -71,9 +72,9 @@ public final class LogSlice implements Records, ReadResult {
         return followed;
     }
 
-    /** True if the budget of this slice's file refuses such claims at present. */
-    public boolean crowdsOut(FileBudget.Claim claim) {
-        return file != null && !file.budget().grants(claim);
+    /** True if this slice has a file, and counts in such a budget. */
+    public boolean countsIn(Predicate<FileBudget> budget) {
+        return file != null && budget.test(file.budget());
     }
 
     /** The base offset of the segment. */

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FileBudget {
     private static final int EIGHTHS = 8;
+    private static final int SHORT_EIGHTHS = 3;
 
     private final int filesMax;
     private final AtomicInteger open = new AtomicInteger();
@@ -47,7 +48,19 @@ public final class FileBudget {
     }
 
     public boolean grants(Claim claim) {
-        return (long) pinned.get() * EIGHTHS < (long) filesMax * claim.eighths;
+        return isBelow(claim.eighths);
+    }
+
+    /**
+     * True if so many files are pinned that responses to clients shrink. Unread ones alone stay just below one half,
+     * since sockets take their first partitions at once.
+     */
+    public boolean isShort() {
+        return !isBelow(SHORT_EIGHTHS);
+    }
+
+    private boolean isBelow(int eighths) {
+        return (long) pinned.get() * EIGHTHS < (long) filesMax * eighths;
     }
 
     boolean isExceeded() {

@@ -46,7 +46,7 @@ final class ShareBudget {
         }
         bytes += delivery.sizeInBytes();
         partitions += delivery.acquired().isEmpty() ? 0 : 1;
-        areFilesShort |=
-                delivery.records() instanceof LogSlice slice && slice.crowdsOut(FileBudget.Claim.MORE_FOR_CLIENT);
+        areFilesShort |= delivery.records() instanceof LogSlice slice
+                && slice.countsIn(files -> !files.grants(FileBudget.Claim.MORE_FOR_CLIENT));
     }
 }

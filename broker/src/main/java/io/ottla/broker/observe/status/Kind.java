@@ -19,6 +19,7 @@ public enum Kind {
     TRANSACTION_HANGS(Level.BAD, "docs/recovery.md#a-transaction-hangs"),
     RECORDS_MISSING(Level.BAD, "docs/tiered-storage.md#when-something-is-wrong"),
     MIRROR_STOPPED(Level.BAD, "docs/mirrors.md#a-partition-has-stopped"),
+    CONNECTIONS_FULL(Level.BAD, "docs/recovery.md#too-many-connections"),
     MEMORY_SPENT(Level.BAD, "docs/limits.md#when-the-budget-is-spent"),
     CERTIFICATE_EXPIRED(Level.BAD, "docs/security.md#certificate-rotation"),
 
@@ -38,6 +39,7 @@ public enum Kind {
     MIRROR_BEHIND(Level.WARNING, "docs/mirrors.md#watch-it"),
     MIRROR_INCOMPLETE(Level.WARNING, "docs/mirrors.md#watch-it"),
     RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),
+    SLOW_READERS(Level.WARNING, "docs/recovery.md#slow-readers"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
     RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),

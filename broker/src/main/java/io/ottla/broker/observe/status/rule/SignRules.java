@@ -41,6 +41,8 @@ record SignRules(int brokerId, Sign sign) {
             case REPLICA_REPAIRING -> repairing();
             case RECORDS_CUT_OFF -> cutOff();
             case MEMORY -> memory();
+            case SLOW_READERS -> slowReaders();
+            case CONNECTIONS_FULL -> connectionsFull();
             case CLOCK -> clock();
             case DEFAULT_DIFFERS -> otherDefault();
             case NAME_CLASH -> nameClash();
@@ -123,6 +125,26 @@ record SignRules(int brokerId, Sign sign) {
                 : of(Kind.MEMORY_SPENT, "There is no memory for new groups, producers or topics on " + broker());
         return finding.because("Topics, groups and producers fill the heap. The broker's log names the largest kind.")
                 .remedy("Delete those that you do not need, or restart the broker with a larger OTTLA_HEAP.");
+    }
+
+    private Finding slowReaders() {
+        return of(
+                        Kind.SLOW_READERS,
+                        "Slow readers hold many open files of " + broker() + ", so others get less with each fetch")
+                .because("Responses wait unread on " + crowd() + ".")
+                .remedy(
+                        "Let those consumers poll more often, or stop them. Or restart the broker with a higher 'ulimit -n'.");
+    }
+
+    private Finding connectionsFull() {
+        return of(Kind.CONNECTIONS_FULL, "New clients wait for a connection to " + broker())
+                .because("It is at its limit with " + crowd() + ". An application may leak them.")
+                .remedy("Restart that application, and let it close or share its clients. If all are needed, raise"
+                        + " max.connections, and restart the broker with a higher 'ulimit -n'.");
+    }
+
+    private String crowd() {
+        return some(sign.amount(), "connection") + ", " + sign.detail().replaceFirst(" ", " of them from ");
     }
 
     private Finding clock() {

@@ -38,6 +38,10 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         RECORDS_CUT_OFF,
         /** The amount is the percentage of the budget for state that is used. */
         MEMORY,
+        /** Counts connections. The detail is the number of those from the busiest address, a blank, and that address. */
+        SLOW_READERS,
+        /** As {@link #SLOW_READERS}. */
+        CONNECTIONS_FULL,
         /** The detail is the reason for the doubt. */
         CLOCK,
         /** The detail describes a default for topics, and begins with its key. The amount is 1 if it is dynamic. */

@@ -4,6 +4,7 @@ import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.share.HoldUp;
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.SharedDefaults;
@@ -66,6 +67,14 @@ public final class Signs {
         return percent > StateBudget.WARNING_PERCENT
                 ? List.of(Sign.ofBroker(Sign.Type.MEMORY, percent, ""))
                 : List.of();
+    }
+
+    public static Sign of(Crowd crowd) {
+        Sign.Type type = switch (crowd.shortage()) {
+            case FILES -> Sign.Type.SLOW_READERS;
+            case PLACES -> Sign.Type.CONNECTIONS_FULL;
+        };
+        return Sign.ofBroker(type, crowd.connections(), crowd.ofAddress() + " " + crowd.address());
     }
 
     public static List<Sign> ofTier(TierSnapshot tier) {

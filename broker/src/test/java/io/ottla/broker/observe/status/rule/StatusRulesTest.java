@@ -3,6 +3,7 @@ package io.ottla.broker.observe.status.rule;
 import static io.ottla.broker.observe.status.rule.Facts.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.net.Crowd;
 import io.ottla.broker.observe.status.ClusterState.Folder;
 import io.ottla.broker.observe.status.ClusterState.Group;
 import io.ottla.broker.observe.status.ClusterState.Partition;
@@ -15,6 +16,7 @@ import io.ottla.broker.observe.status.Level;
 import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Quorum.State;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.TopicPartition;
 import java.time.Duration;
 import java.util.List;
@@ -140,6 +142,16 @@ class StatusRulesTest {
 
         assertThat(facts.kinds()).containsExactly(Kind.FOLDER_OFFLINE, Kind.UNDER_REPLICATED);
         assertThat(facts.findings().getLast().cause()).endsWith("Broker 2 has a data folder that is offline.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FILES, SLOW_READERS", "PLACES, CONNECTIONS_FULL"})
+    void aCrowdIsNamedByItsBrokerAndItsBusiestAddress(Crowd.Shortage shortage, Kind kind) {
+        facts.says(2, Signs.of(new Crowd(shortage, 300, "10.0.0.7", 280)));
+
+        assertThat(facts.kinds()).containsExactly(kind);
+        assertThat(facts.findings().getFirst().sentence()).contains("broker 2");
+        assertThat(facts.findings().getFirst().cause()).contains("300 connections, 280 of them from 10.0.0.7.");
     }
 
     @ParameterizedTest
