@@ -28,6 +28,11 @@ public enum Accident {
             nodes -> Firewall.wrongMtu(nodes, nodes.activeController())),
     SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
     CRAWLING_DISK("a disk takes 3 s for each write", Slowness::prepareTwoDisks, Slowness::onCrawlingDisk),
+    SLOW_READERS("eight consumers of 200 partitions pause; 1,024 open files", Crowds::prepare, Crowds::slowReaders),
+    LEAKED_CONNECTIONS(
+            "a node restarts while its leader has 400 leaked connections; 1,024 open files",
+            Crowds::prepare,
+            Crowds::leakedConnections),
     BUSY_FAILOVER(
             "a leader dies while 2,000 partitions are created",
             nodes -> Slowness.deathDuringCreation(nodes, nodes.activeController() % 3 + 1)),

@@ -28,6 +28,13 @@ public record BrokerNetwork(String address, List<String> launcher) {
         return new BrokerNetwork(address, longer);
     }
 
+    /** This network for a process that may open only so many files, as after {@code ulimit -n}. */
+    public BrokerNetwork withOpenFiles(int most) {
+        List<String> longer = new ArrayList<>(launcher);
+        longer.addAll(List.of("prlimit", "--nofile=" + most));
+        return new BrokerNetwork(address, longer);
+    }
+
     /** This network for a process that loads one more library before all others. */
     public BrokerNetwork preloading(Path library) {
         return withVariables(launcher.reversed().stream()

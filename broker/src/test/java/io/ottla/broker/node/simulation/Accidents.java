@@ -46,6 +46,9 @@ final class Accidents {
         BLOCKED_PORT(2),
         WRONG_MTU(2),
         FULL_DISK(1),
+        OUT_OF_FILES(2),
+        SLOW_READERS(1),
+        LEAKED_CONNECTIONS(1),
         HUNG_SHARD(1),
         CRAWLING_DISKS(1),
         ALL_KILLED(1),
@@ -97,6 +100,9 @@ final class Accidents {
             case BLOCKED_PORT -> new LinkFaults(cluster).accident(victim.id);
             case WRONG_MTU -> new LinkFaults(cluster).wrongMtu(victim.id);
             case FULL_DISK -> fillDisk();
+            case OUT_OF_FILES -> new Shortages(cluster, victim).outOfFiles();
+            case SLOW_READERS -> new Shortages(cluster, victim).slowReaders();
+            case LEAKED_CONNECTIONS -> new Shortages(cluster, victim).leakedConnections();
             case HUNG_SHARD -> hangShard();
             case CRAWLING_DISKS -> crawl();
             case ALL_KILLED -> killAll();

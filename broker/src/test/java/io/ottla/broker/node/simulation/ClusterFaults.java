@@ -76,6 +76,7 @@ final class ClusterFaults {
                 1,
                 "a full disk",
                 node -> node.disk().leaveRoomFor(random.nextInt(random.nextBoolean() ? 300 : 300_000)));
+        onNode(1, "no free file", node -> node.host.fileLimit.spendFor(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "a failing folder", this::failDir);
         onNode(3, "moves", this::moveReplicas);
         onNode(1, "moves", node -> {

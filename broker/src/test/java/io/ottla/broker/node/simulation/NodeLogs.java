@@ -15,8 +15,11 @@ import org.slf4j.LoggerFactory;
 /** Takes what the simulated nodes log, until {@link #close}. An error fails the test, unless a fault explains it. */
 final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    private static final List<String> EXPECTED =
-            List.of("No space left on device", SimulatedHost.DISK_FAILED, "a data folder that is offline");
+    private static final List<String> EXPECTED = List.of(
+            "No space left on device",
+            "Too many open files",
+            SimulatedHost.DISK_FAILED,
+            "a data folder that is offline");
 
     final boolean traces = Boolean.getBoolean("ottla.trace");
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.ottla");

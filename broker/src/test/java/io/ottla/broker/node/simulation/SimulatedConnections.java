@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 final class SimulatedConnections implements PeerCalls {
     private static final Refusal CLOSED_PORT = new Refusal(Refusal.Cause.UNREACHABLE, "connection refused", 50);
 
+    final String clientId;
     private final SimulatedLoop loop;
     private final SimulatedCluster cluster;
     private final int address;
@@ -34,7 +35,8 @@ final class SimulatedConnections implements PeerCalls {
     private boolean isClosed;
 
     /** @param address the loop's address in the network of {@code cluster}, whose nodes it calls */
-    SimulatedConnections(SimulatedLoop loop, SimulatedCluster cluster, int address) {
+    SimulatedConnections(SimulatedLoop loop, SimulatedCluster cluster, int address, String clientId) {
+        this.clientId = clientId;
         this.loop = loop;
         this.cluster = cluster;
         this.address = address;
@@ -46,7 +48,7 @@ final class SimulatedConnections implements PeerCalls {
         loop.execute(() -> {
             if (isClosed) {
                 then.accept(new Outcome.Closed<>());
-            } else {
+            } else if (!loop.process().host.fileLimit.failsCall(then)) {
                 new Pending<>(node, call, then).send();
             }
         });

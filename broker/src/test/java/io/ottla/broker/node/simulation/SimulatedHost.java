@@ -21,6 +21,7 @@ final class SimulatedHost {
     final SimulatedPort brokerPort;
     final SimulatedPort quorumPort;
     final HostClock clock;
+    final FileLimit fileLimit;
     private final SimulatedCluster cluster;
 
     /** In the order of their failures. */
@@ -40,6 +41,7 @@ final class SimulatedHost {
         this.id = id;
         this.cluster = cluster;
         this.clock = new HostClock(cluster.network());
+        this.fileLimit = new FileLimit(this, cluster);
         this.brokerPort = new SimulatedPort(id);
         this.quorumPort = new SimulatedPort(-id);
         long seed = cluster.random().nextLong();
@@ -93,6 +95,7 @@ final class SimulatedHost {
             vanished = Optional.empty();
             disk.setVolumeSize(VOLUME_BYTES);
             disk.inject(this::strike);
+            disk.refuseFilesWhile(fileLimit::refusesFile);
             process = Optional.of(new SimulatedProcess(this, cluster));
         }
     }
@@ -176,6 +179,7 @@ final class SimulatedHost {
 
     void heal() {
         clock.setOffBy(0);
+        fileLimit.spendFor(0);
         disk.limitSpace(Long.MAX_VALUE);
         disk.crashIn(Long.MAX_VALUE);
         process.ifPresent(SimulatedProcess::heal);

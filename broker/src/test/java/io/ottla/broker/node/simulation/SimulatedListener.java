@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Authorizer;
@@ -16,6 +17,7 @@ import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.SimulatedPlaces;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerLoop;
@@ -41,6 +43,7 @@ final class SimulatedListener implements Server {
     private final SimulatedLoop loop;
     private final ReceivedRequests requests;
     private final Map<Object, ConnectionInfo> connections = new HashMap<>();
+    private Optional<SimulatedPlaces> places = Optional.empty();
     private HandlerTable handlers;
     private Optional<String> refusal = Optional.empty();
 
@@ -57,8 +60,35 @@ final class SimulatedListener implements Server {
     }
 
     void receive(SentRequest request) {
-        requests.add(request);
-        process.wake();
+        if (isAdmitted(request.connection())) {
+            requests.add(request);
+            process.wake();
+        }
+    }
+
+    /** From now on, new connections of other nodes need a place. The simulated clients count as connected. */
+    void admitBy(SimulatedPlaces given) {
+        places = Optional.of(given);
+    }
+
+    private boolean isAdmitted(Object connection) {
+        if (places.isEmpty()
+                || connections.containsKey(connection)
+                || !(connection instanceof SimulatedConnections node)) {
+            return true;
+        }
+        boolean isServed = places.get().connect(node.clientId, process.steadyMs());
+        if (isServed) {
+            infoOf(connection);
+        }
+        return isServed;
+    }
+
+    /** Handles a request whose client does not read. The response keeps its files until {@link SentRecords#read}. */
+    Answered<ApiMessage> answerUnread(ApiKey api, int version, ApiMessage body) {
+        Answered<ApiMessage> answer = new Answered<>(version);
+        loop.arrive(() -> handle(new SentRequest(answer, api, version, body, response -> {}, () -> {}), answer));
+        return answer;
     }
 
     /** Tells the node that a client has closed its connection. */

@@ -36,8 +36,11 @@ record SimulatedLoop(SimulatedProcess process, TaskQueue tasks, int address) imp
     public PeerCalls open(PeerSettings settings, RandomGenerator random) {
         return settings.clientId().equals(SourceCluster.CLIENT_ID)
                 ? new SimulatedConnections(
-                        this, process.cluster.otherSite(), SimulatedSites.addressAtSource(process.id))
-                : new SimulatedConnections(this, process.cluster, address);
+                        this,
+                        process.cluster.otherSite(),
+                        SimulatedSites.addressAtSource(process.id),
+                        settings.clientId())
+                : new SimulatedConnections(this, process.cluster, address, settings.clientId());
     }
 
     @Override

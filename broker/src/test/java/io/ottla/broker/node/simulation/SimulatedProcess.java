@@ -32,7 +32,6 @@ import java.util.random.RandomGenerator;
 
 /** The process of a node in a {@link SimulatedCluster}, from its start to its end. To the node, it is the machine. */
 final class SimulatedProcess implements Machine {
-    private static final int OPEN_FILES = 64;
     private static final int WORK_AT_ONCE_MAX = 100_000;
 
     final int id;
@@ -291,7 +290,7 @@ final class SimulatedProcess implements Machine {
 
     @Override
     public int segmentFilesMax() {
-        return OPEN_FILES;
+        return host.fileLimit.segmentFiles();
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * A disk in memory, for tests. {@link #crashIn} lets the simulated process die in a chosen operation. {@link
@@ -63,6 +64,7 @@ public final class SimulatedDisk implements Disk {
     private int openFiles;
     private int mostOpenFiles;
     private int openFilesAllowed = Integer.MAX_VALUE;
+    private BooleanSupplier isOutOfFiles = () -> false;
     private final Set<Path> protectedFiles = new HashSet<>();
     private boolean readOnly;
     private long nowMs;
@@ -169,10 +171,15 @@ public final class SimulatedDisk implements Disk {
         this.openFilesAllowed = most;
     }
 
+    /** Asks before each call that needs a file. While the answer is true, the call fails with "Too many open files". */
+    public void refuseFilesWhile(BooleanSupplier condition) {
+        this.isOutOfFiles = condition;
+    }
+
     /** Throws when the name is invalid or too many files are open. */
     private void checkOpenable(Path path) throws IOException {
         checkNamed(path);
-        if (openFiles >= openFilesAllowed) {
+        if (openFiles >= openFilesAllowed || isOutOfFiles.getAsBoolean()) {
             throw new OutOfFilesException(path, null);
         }
     }
