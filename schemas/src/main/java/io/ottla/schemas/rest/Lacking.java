@@ -2,9 +2,11 @@ package io.ottla.schemas.rest;
 
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.image.Version;
 import io.ottla.storage.json.CompactJson;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Refuses wishes for features that only Confluent's registry has. A success would let the client rely on them. */
 final class Lacking {
@@ -16,7 +18,9 @@ final class Lacking {
             "compatibilityPolicy", "STRICT",
             "aliasForDeks", "");
 
-    private static final List<String> FIELDS = List.of("schemaTagsToAdd", "schemaTagsToRemove", "propagateSchemaTags");
+    private static final List<String> FIELDS = List.of("schemaTagsToAdd", "schemaTagsToRemove");
+    private static final String PROPAGATION = "propagateSchemaTags";
+    private static final Pattern PROTOBUF_META = Pattern.compile("(file|message|field|enum|enum_value)_meta\\b");
     private static final List<Object> NO_WISHES = List.of(false, List.of());
     private static final List<String> PARAMETERS = List.of("findTags", "resourceType", "associationType", "lifecycle");
 
@@ -38,6 +42,22 @@ final class Lacking {
                 throw Refusal.invalidSchema("this registry changes no tags. Leave out " + name
                         + ", and write the tags into the schema's text, or into \"tags\" of its metadata");
             }
+        }
+    }
+
+    /** Tells if a registration asks for the tags in the text of the latest version. */
+    static boolean propagatesTags(Map<?, ?> body) {
+        return body.get(PROPAGATION) != null && !NO_WISHES.contains(body.get(PROPAGATION));
+    }
+
+    /** A serializer asks for this with every schema, and mostly there are no tags to propagate. */
+    static void checkPropagation(Version latest, Version registered) {
+        String text = latest.schema().text();
+        boolean mayHaveTags = text.contains("confluent:tags")
+                || (text.contains("tags") && PROTOBUF_META.matcher(text).find());
+        if (mayHaveTags && !registered.equals(latest)) {
+            throw Refusal.invalidSchema("this registry copies no tags from " + latest.key() + ". Leave out "
+                    + PROPAGATION + ", and write the tags into the schema's text");
         }
     }
 

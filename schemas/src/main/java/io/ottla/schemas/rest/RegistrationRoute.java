@@ -26,6 +26,12 @@ final class RegistrationRoute {
         Schema sent = hasOnlyContract(body) ? latestWith(body, name, call) : call.schemaFor(name, json);
         Decided<Version> decided = new Registration(call.registry(), call.parser())
                 .register(name, sent, call.address().flag("normalize"), wishIn(json));
+        if (Lacking.propagatesTags(body)) {
+            call.catalog()
+                    .subject(name)
+                    .latest()
+                    .ifPresent(latest -> Lacking.checkPropagation(latest, decided.result()));
+        }
         Map<String, Object> answer = call.describe(decided.result());
         answer.remove("subject");
         answer.put("schema", call.textLike(sent, decided.result()));
@@ -41,7 +47,9 @@ final class RegistrationRoute {
             return reach == Reach.NO_LEADER;
         }
         Map<String, Object> body = call.json();
-        return !hasOnlyContract(body) && !wishIn(new JsonFields(body)).isForLatest();
+        return !hasOnlyContract(body)
+                && !Lacking.propagatesTags(body)
+                && !wishIn(new JsonFields(body)).isForLatest();
     }
 
     private static boolean hasOnlyContract(Map<String, Object> body) {

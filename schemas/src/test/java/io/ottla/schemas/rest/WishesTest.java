@@ -22,7 +22,6 @@ class WishesTest {
             PUT /config/s             | 'compatibility':'FULL' | aliasForDeks        | 't'           | 42203
             POST /subjects/s/versions | 'schema':'a'           | schemaTagsToAdd     | [{'tags':[]}] | 42201
             POST /subjects/s/versions | 'schema':'a b?'        | schemaTagsToRemove  | [{'tags':[]}] | 42201
-            POST /subjects/s/versions | 'schema':'a b?'        | propagateSchemaTags | true          | 42201
             """)
     void aFieldThatCannotBeFollowedIsRefusedByName(String line, String rest, String name, String value, long code) {
         registry.register("s", "a");
@@ -45,6 +44,36 @@ class WishesTest {
                         "s",
                         "{'schema':'a','schemaTagsToAdd':[],'schemaTagsToRemove':null,'propagateSchemaTags':false}"))
                 .isEqualTo("1/1");
+    }
+
+    @Test
+    void aSerializerThatPropagatesTagsWorksWhereThereAreNone() {
+        assertThat(propagating("a")).isEqualTo("1/1");
+        assertThat(propagating("a b?")).isEqualTo("2/2");
+        assertThat(propagating("a")).isEqualTo("1/1");
+        assertThat(registry.idAndVersion("POST /subjects/s", "{'schema':'a','propagateSchemaTags':true}"))
+                .isEqualTo("1/1");
+    }
+
+    @Test
+    void tagsOfTheLatestVersionAreNotLeftBehind() {
+        registry.register("s", "a");
+        registry.register("s", "a field_meta? tags?");
+
+        assertThat(propagating("a field_meta? tags?")).isEqualTo("2/2");
+        assertThat(propagating("a")).isEqualTo("42201");
+        assertThat(propagating("a b?")).isEqualTo("42201");
+        assertThat(registry.log).hasSize(2);
+
+        registry.store(
+                "{'keytype':'SCHEMA','subject':'s','version':3,'magic':1}",
+                "{'subject':'s','version':3,'id':3,'schema':'confluent:tags'}");
+        assertThat(propagating("a")).isEqualTo("42201");
+        assertThat(registry.register("s", "a")).isEqualTo("1/1");
+    }
+
+    private String propagating(String schema) {
+        return registry.post("s", "{'schema':'" + schema + "','propagateSchemaTags':true}");
     }
 
     @ParameterizedTest
@@ -129,10 +158,11 @@ class WishesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {'schema':'a'}              | true
-            {'schema':'a b?'}           | false
-            {'schema':'a','version':-1} | false
-            {'metadata':{}}             | false
+            {'schema':'a'}                            | true
+            {'schema':'a b?'}                         | false
+            {'schema':'a','version':-1}               | false
+            {'schema':'a','propagateSchemaTags':true} | false
+            {'metadata':{}}                           | false
             """)
     void aNodeThatIsCutOffGrantsNoWishThatDependsOnTheLatestVersion(String body, boolean answers) {
         registry.post("s", "{'schema':'a','metadata':{}}");
