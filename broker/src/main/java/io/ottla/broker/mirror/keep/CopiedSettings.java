@@ -94,9 +94,16 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
         return values;
     }
 
-    /** The edits that make a mirror's settings those of its source. */
+    /**
+     * The edits that make a mirror's settings those of its source. Its protection from deletion is copied only while it
+     * has none: this cluster's operator relies on it, and has to lift it to delete a mirror that has stopped.
+     */
     static List<IncrementalAlterConfigsRequest.AlterableConfig> edits(
-            Map<String, String> own, Map<String, String> wanted) {
+            Map<String, String> own, Map<String, String> ofSource) {
+        Map<String, String> wanted = new TreeMap<>(ofSource);
+        if (own.containsKey(OttlaConfigKeys.DELETION_PROTECTION)) {
+            wanted.put(OttlaConfigKeys.DELETION_PROTECTION, own.get(OttlaConfigKeys.DELETION_PROTECTION));
+        }
         return edits(
                 own,
                 wanted,

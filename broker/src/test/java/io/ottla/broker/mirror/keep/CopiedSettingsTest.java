@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.controller.configdef.ConfigSource;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,18 @@ class CopiedSettingsTest {
 
     private static CopiedSettings sorted(List<DescribeConfigsResourceResult> entries) {
         return CopiedSettings.of(new Configs.Described(ConfigResource.topic("t"), entries));
+    }
+
+    @Test
+    void aMirrorKeepsItsOwnProtectionFromDeletion() {
+        Map<String, String> on = Map.of(OttlaConfigKeys.DELETION_PROTECTION, "true");
+        Map<String, String> off = Map.of(OttlaConfigKeys.DELETION_PROTECTION, "false");
+
+        assertThat(CopiedSettings.edits(on, Map.of())).isEmpty();
+        assertThat(CopiedSettings.edits(on, off)).isEmpty();
+        assertThat(CopiedSettings.edits(off, on)).isEmpty();
+        assertThat(CopiedSettings.edits(Map.of(), on))
+                .containsExactly(Configs.Edit.SET.of(OttlaConfigKeys.DELETION_PROTECTION, "true"));
     }
 
     /** An empty cell is a key that the source's release lacks. */
