@@ -96,7 +96,11 @@ class NamesWithoutCaseTest {
             assertThat(first().partition(id).log().logEndOffset()).isPositive();
         }
 
-        cluster.operator().deleteTopic(ClusterClients.PLAIN);
+        // A controller that loses its lead forgets the request.
+        cluster.runUntil("the first topic is deleted", 20_000, () -> {
+            cluster.operator().deleteTopic(ClusterClients.PLAIN);
+            return !names().contains(ClusterClients.PLAIN);
+        });
 
         cluster.runUntil(
                 "the replica is in sync",
