@@ -6,7 +6,9 @@ import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -90,7 +92,9 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
     /** The groups themselves are not read, which would take too long on a large source. */
     private static List<String> warnings(Round round, MirrorChoice choice, Set<String> topics) throws IOException {
         HiddenNames.of(round).findAll(choice, topics);
-        List<String> hasty = SourceSettings.read(round, topics).entrySet().stream()
+        var described = Configs.describe(
+                round.source, topics.stream().map(ConfigResource::topic).toList(), null);
+        List<String> hasty = SourceSettings.sort(round, described).entrySet().stream()
                 .filter(each -> forgetsSoon(each.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();

@@ -4,28 +4,20 @@ import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.controller.image.ConfigResource;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the settings of the source's topics, and notes those that their mirrors cannot get. */
+/** Sorts the settings of the source's topics, and notes those that their mirrors cannot get. */
 final class SourceSettings {
     private SourceSettings() {}
 
-    static List<Reply<Configs.Described>> describe(Round round, Collection<String> topics) throws IOException {
-        return Configs.describe(
-                round.source, topics.stream().map(ConfigResource::topic).toList(), null);
-    }
-
     /** Returns the settings for each mirror. Leaves out the topics whose settings cannot be read. */
-    static Map<String, Map<String, String>> read(Round round, Collection<String> topics) throws IOException {
+    static Map<String, Map<String, String>> sort(Round round, List<Reply<Configs.Described>> described) {
         Map<String, Map<String, String>> settings = new TreeMap<>();
         Map<String, List<String>> topicsByLocalKey = new TreeMap<>();
-        for (var reply : describe(round, topics)) {
+        for (var reply : described) {
             String topic = reply.value().resource().name();
             if (!reply.isOk()) {
                 round.failed(reply, unread(topic, reply));

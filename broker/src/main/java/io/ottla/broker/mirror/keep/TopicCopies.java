@@ -54,7 +54,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         }
         round.unsettledTopics.addAll(missing.keySet());
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
-            for (var reply : SourceSettings.describe(round, missing.keySet())) {
+            for (var reply : new AgreedDefaults(round).describe(missing.keySet())) {
                 String name = reply.value().resource().name();
                 if (check("read the settings of " + name + " at the source", reply)) {
                     create(missing.get(name), CopiedSettings.of(reply.value()).copied());
@@ -72,7 +72,8 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     }
 
     void copySettings() throws IOException {
-        for (var settings : SourceSettings.read(round, round.followedTopics()).entrySet()) {
+        for (var settings : SourceSettings.sort(round, new AgreedDefaults(round).describe(round.followedTopics()))
+                .entrySet()) {
             String name = settings.getKey();
             var edits = CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue());
             if (!edits.isEmpty()) {
