@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Stands for a parsed schema on a {@link Shelf}. It may be kept for any time: after an eviction, it parses again. */
+/** Stands for a parsed schema on a {@link Shelf}. It may be kept for any time: if the schema is gone, it parses again. */
 final class Handle implements ParsedSchema {
     private final ParsedHeap heap;
     private final Job job;
@@ -25,6 +25,10 @@ final class Handle implements ParsedSchema {
     /** The heap that the schema needs. */
     long bytes() {
         return slot.bytes();
+    }
+
+    Shelf.Slot slot() {
+        return slot;
     }
 
     ParsedSchema restored() {

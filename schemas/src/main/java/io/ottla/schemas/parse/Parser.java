@@ -115,6 +115,11 @@ public final class Parser {
         }
     }
 
+    /** The part of the room for stored schemas that a result of this parser takes. Up to 1, several fit together. */
+    public double shareOf(ParsedSchema schema) {
+        return (double) ((Handle) schema).bytes() / heap.storedBytesMax();
+    }
+
     /** Tells if a stored version, parsed and printed again, is {@code text}. Another registry may have printed it. */
     public boolean printsAs(Version version, Catalog catalog, String text, boolean isNormalized, Effort effort) {
         Printing printing = new Printing(version.guid(), isNormalized);

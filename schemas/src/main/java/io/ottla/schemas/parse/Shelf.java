@@ -3,6 +3,8 @@ package io.ottla.schemas.parse;
 import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
@@ -11,13 +13,13 @@ import java.util.Optional;
  * Any thread may use it.
  */
 final class Shelf {
-    /** A parsed schema. It is empty after its eviction, so a user who holds it holds no memory. */
+    /** A parsed schema. After its eviction, a user who holds the slot has the schema only while the heap has room. */
     static final class Slot {
         private final long bytes;
-        private volatile ParsedSchema schema;
+        private final Reference<ParsedSchema> schema;
 
         private Slot(ParsedSchema schema, long bytes) {
-            this.schema = schema;
+            this.schema = new SoftReference<>(schema);
             this.bytes = bytes;
         }
 
@@ -25,14 +27,22 @@ final class Shelf {
             return bytes;
         }
 
-        /** Returns null after the eviction. */
+        /** Returns null once the schema is evicted and the heap has needed its memory. */
         ParsedSchema schema() {
-            return schema;
+            return schema.get();
+        }
+
+        /** Does what the collector does to an evicted schema when the heap is short. */
+        void release() {
+            schema.clear();
         }
     }
 
+    /** Keeps a slot's schema from the collector. */
+    private record Kept(Slot slot, ParsedSchema schema) {}
+
     private final long bytesMax;
-    private final LinkedHashMap<Job, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Job, Kept> slots = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
     Shelf(long bytesMax) {
@@ -40,7 +50,7 @@ final class Shelf {
     }
 
     synchronized Optional<Slot> find(Job job) {
-        return Optional.ofNullable(slots.get(job));
+        return Optional.ofNullable(slots.get(job)).map(Kept::slot);
     }
 
     /**
@@ -60,14 +70,14 @@ final class Shelf {
             makeRoom(needed);
         });
         ParsedSchema schema = job.run(footprint);
-        return put(job, new Slot(schema, footprint.bytes()));
+        return put(job, schema, new Slot(schema, footprint.bytes()));
     }
 
-    private synchronized Slot put(Job job, Slot slot) {
+    private synchronized Slot put(Job job, ParsedSchema schema, Slot slot) {
         makeRoom(slot.bytes);
-        Slot ofOtherThread = slots.putIfAbsent(job, slot);
+        Kept ofOtherThread = slots.putIfAbsent(job, new Kept(slot, schema));
         if (ofOtherThread != null) {
-            return ofOtherThread;
+            return ofOtherThread.slot();
         }
         bytes += slot.bytes;
         return slot;
@@ -75,9 +85,7 @@ final class Shelf {
 
     private synchronized void makeRoom(long needed) {
         while (bytes + needed > bytesMax && !slots.isEmpty()) {
-            Slot oldest = slots.pollFirstEntry().getValue();
-            oldest.schema = null;
-            bytes -= oldest.bytes;
+            bytes -= slots.pollFirstEntry().getValue().slot().bytes;
         }
     }
 }

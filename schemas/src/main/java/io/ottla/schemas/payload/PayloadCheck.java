@@ -43,6 +43,8 @@ public final class PayloadCheck {
     private final Map<Framed.Pointer, Fault> faults = new HashMap<>();
     /** Null before the first schema is found. */
     private Found last;
+    /** Past 1, the found schemas would evict each other, and each record would need a parse. */
+    private double shareOfHeap;
 
     /** @param decoding empty to check only the id */
     public PayloadCheck(Registry registry, SubjectName subject, Optional<Decoding> decoding) {
@@ -95,12 +97,28 @@ public final class PayloadCheck {
             faults.put(pointer, new Fault(reason, true));
             return;
         }
+        if (decoding.isEmpty()) {
+            found.put(pointer, new Found(pointer, own.get(), null));
+        } else {
+            parse(pointer, own.get(), decoding.get().parser());
+        }
+    }
+
+    private void parse(Framed.Pointer pointer, Version version, Parser parser) {
         try {
-            ParsedSchema schema =
-                    decoding.isEmpty() ? null : decoding.get().parser().parse(own.get(), catalog);
-            found.put(pointer, new Found(pointer, own.get(), schema));
+            if (shareOfHeap <= 1) {
+                ParsedSchema schema = parser.parse(version, catalog);
+                shareOfHeap += parser.shareOf(schema);
+                if (shareOfHeap <= 1) {
+                    found.put(pointer, new Found(pointer, version, schema));
+                    return;
+                }
+            }
+            String reason = "that cannot be checked, since the schemas of its batch do not fit into the heap together."
+                    + " Send the records of each version in batches of their own, or give the brokers more heap";
+            faults.put(pointer, new Fault(reason, false));
         } catch (InvalidSchemaException invalid) {
-            String reason = "that cannot be checked, since the broker cannot parse " + nameOf(own.get()) + ": "
+            String reason = "that cannot be checked, since the broker cannot parse " + nameOf(version) + ": "
                     + causeOf(invalid) + ". Use another version, or let the topic check only ids";
             faults.put(pointer, new Fault(reason, false));
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Users of parsed schemas hold no memory, and large schemas are in use one thread at a time. */
+/** Users of parsed schemas hold no memory that the heap needs, and large schemas are in use one thread at a time. */
 class ParsedHeapTest {
     private static final long HEAP_BYTES = 128 << 20;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -45,11 +45,21 @@ class ParsedHeapTest {
         Handle first = parse("10000 b");
         parse("10000 c");
         parsed.clear();
+        first.slot().release();
 
         assertThat(small.text()).isEqualTo("1 a");
         assertThat(first.text()).isEqualTo("10000 b");
         assertThat(first.text()).isEqualTo("10000 b");
         assertThat(parsed).containsExactly("10000 b");
+    }
+
+    @Test
+    void anEvictedSchemaServesItsHolderWhileTheHeapHasRoom() throws Exception {
+        Handle first = parse("10000 a");
+        Handle second = parse("10000 b");
+
+        assertThat(List.of(first.text(), second.text())).containsExactly("10000 a", "10000 b");
+        assertThat(parsed).containsExactly("10000 a", "10000 b");
     }
 
     @Test

@@ -9,7 +9,9 @@ import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Contract;
 import io.ottla.schemas.image.Reference;
 import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.parse.Parser;
+import io.ottla.schemas.payload.PayloadCheck;
 import io.ottla.schemas.rest.Outcome;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.RestApi;
@@ -23,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The core with the three formats, and the subject s. Schemas have single quotes in place of double ones. */
 final class RealRegistry {
@@ -83,6 +86,12 @@ final class RealRegistry {
     ParsedSchema parsed(int id) throws InvalidSchemaException {
         Catalog catalog = topic.registry().catalog();
         return parser.parse(catalog.withId(".", id).findFirst().orElseThrow(), catalog);
+    }
+
+    /** Checks the values of one batch. */
+    PayloadCheck validation() {
+        return new PayloadCheck(
+                topic.registry(), SubjectName.parse("s"), Optional.of(new PayloadCheck.Decoding(parser, 1 << 20)));
     }
 
     Map<String, Object> post(String target, String schema, Reference... references) throws Exception {
