@@ -1,11 +1,13 @@
 package io.ottla.schemas.rest;
 
+import io.ottla.schemas.decide.Candidate;
 import io.ottla.schemas.decide.Compatibility;
 import io.ottla.schemas.decide.Decided;
 import io.ottla.schemas.decide.Deletion;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.image.Subject;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
@@ -138,8 +140,7 @@ final class SubjectRoutes {
     private static Object compare(Call call) {
         SubjectName name = call.subject(Rights.Operation.DESCRIBE);
         Subject subject = call.catalog().subject(name);
-        var check =
-                new Compatibility(call.registry(), call.parser(), call.candidateFor(name, Format.Strictness.STRICT));
+        var check = new Compatibility(call.registry(), call.parser(), registrable(call, name));
         List<String> problems = call.variables().containsKey("version")
                 ? namedVersion(call, subject).map(check::problemsWith).orElse(List.of())
                 : check.problems();
@@ -149,6 +150,19 @@ final class SubjectRoutes {
             json.put("messages", problems);
         }
         return json;
+    }
+
+    /** As in a registration, a stored version passes even if it would be refused as a new one. */
+    private static Candidate registrable(Call call, SubjectName name) {
+        try {
+            return call.candidateFor(name, Format.Strictness.STRICT);
+        } catch (Refusal | TooLargeException asNew) {
+            Candidate candidate = call.candidateFor(name, Format.Strictness.LENIENT);
+            if (candidate.findIn(call.catalog(), call.parser(), false).isEmpty()) {
+                throw asNew;
+            }
+            return candidate;
+        }
     }
 
     /** Empty for the latest version of a new subject, since any first schema is compatible. */

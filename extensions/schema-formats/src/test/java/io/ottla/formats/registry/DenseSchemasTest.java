@@ -8,13 +8,18 @@ import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.image.Reference;
+import io.ottla.schemas.payload.PayloadCheck;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -59,6 +64,8 @@ class DenseSchemasTest {
         assertThat(registry.parsed(1).toJson(ByteBuffer.wrap(new byte[] {0, 8, 1})))
                 .isEqualTo("{\"a\":true}");
         assertThat(registry.verdictOn(importing(files), files)).isEqualTo("id 1");
+        assertThat(registry.post("/compatibility/subjects/s/versions", importing(files), files))
+                .containsEntry("is_compatible", true);
         assertThat(registry.verdictOn(importing(files) + "message B {}", files)).startsWith("42209");
         assertThat(registry.verdictOn(importing(files[0]), files[0])).startsWith("id ");
     }
@@ -82,6 +89,40 @@ class DenseSchemasTest {
         assertThat(first.toJson(ByteBuffer.wrap(new byte[1]))).isEqualTo("{}");
         assertThat(second.compareWith(first, Direction.BACKWARD, Effort.ofRequest()))
                 .isEmpty();
+    }
+
+    /** With a parse for each record, this takes minutes. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aBatchMayAlternateBetweenVersionsThatEvictEachOther() throws Exception {
+        registry.store(1, Dense.MAPS.text(150));
+        registry.store(2, Dense.MAPS.text(151));
+        PayloadCheck batch = registry.validation();
+
+        for (int index = 0; index < 100_000; index++) {
+            assertThat(batch.check(emptyMessage(1 + index % 2), null)).isEmpty();
+        }
+    }
+
+    @Test
+    void aBatchMayNotNameMoreVersionsThanTheHeapHolds() throws Exception {
+        int versions = 12;
+        for (int id = 1; id <= versions; id++) {
+            registry.store(id, Dense.MAPS.text(150 + id));
+        }
+        PayloadCheck batch = registry.validation();
+
+        assertThat(IntStream.rangeClosed(1, versions).mapToObj(id -> batch.check(emptyMessage(id), null)))
+                .startsWith(Optional.empty())
+                .last(InstanceOfAssertFactories.OPTIONAL)
+                .get()
+                .asString()
+                .contains("Send the records of each version in batches of their own");
+        assertThat(registry.validation().check(emptyMessage(versions), null)).isEmpty();
+    }
+
+    private static ByteBuffer emptyMessage(int id) {
+        return ByteBuffer.allocate(6).putInt(1, id);
     }
 
     @Test
