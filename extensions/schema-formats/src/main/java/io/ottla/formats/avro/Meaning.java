@@ -5,14 +5,13 @@ import java.util.Set;
 import org.apache.avro.Schema;
 
 /**
- * What the bytes of a type stand for. Readers ignore a logical type that the specification lacks, so it counts as none.
+ * What the bytes of a type stand for. Readers ignore a logical type that the specification lacks for that type, so it counts as none.
  *
  * @param logicalType with the precision and scale of a decimal; empty for a plain type
  */
 record Meaning(Schema.Type type, String logicalType) {
-    private static final Set<String> TIMES = Set.of(
-            "date",
-            "time-millis",
+    private static final Set<String> TIMES_OF_INT = Set.of("date", "time-millis");
+    private static final Set<String> TIMES_OF_LONG = Set.of(
             "time-micros",
             "timestamp-millis",
             "timestamp-micros",
@@ -24,7 +23,8 @@ record Meaning(Schema.Type type, String logicalType) {
     static Meaning of(Schema type) {
         String name = Objects.requireNonNullElse(type.getProp("logicalType"), "");
         boolean isKnown = switch (type.getType()) {
-            case INT, LONG -> TIMES.contains(name);
+            case INT -> TIMES_OF_INT.contains(name);
+            case LONG -> TIMES_OF_LONG.contains(name);
             case BYTES -> name.equals("decimal") || name.equals("big-decimal");
             case FIXED -> name.equals("decimal") || name.equals("uuid") || name.equals("duration");
             case STRING -> name.equals("uuid");

@@ -34,6 +34,15 @@ final class Mismatches {
         return at(place, problem, isReaderNew ? "Remove the alias." : "Keep only one of the two fields.");
     }
 
+    Incompatibility sharedField(Place place, String rival, String written) {
+        return new Incompatibility(
+                place.toString(),
+                "through an alias, this field and " + Place.cut(rival) + " both match the field " + Place.cut(written)
+                        + " of the " + (isReaderNew ? "earlier" : "new") + " schema, and only one gets its value",
+                isReaderNew ? "Remove the alias." : "Give the field a name that only one of the two matches.",
+                Incompatibility.Harm.MISREADS);
+    }
+
     Incompatibility type(Place place, Schema reader, Schema writer) {
         String before = describe(isReaderNew ? writer : reader);
         return at(

@@ -158,8 +158,9 @@ final class Resolution {
         effort.spend(STEPS_TO_KEEP);
         problems = namesMatch(reader, writer) ? List.of() : problem(() -> mismatches.name(place, reader, writer));
         if (reader.getType() == Schema.Type.RECORD) {
+            Map<String, String> readers = new HashMap<>();
             for (Schema.Field field : reader.getFields()) {
-                problems = joined(problems, field(field, writer, place.field(field.name())));
+                problems = joined(problems, field(field, writer, readers, place.field(field.name())));
             }
         } else if (reader.getType() == Schema.Type.ENUM) {
             problems = joined(problems, symbols(reader, writer, place));
@@ -172,7 +173,8 @@ final class Resolution {
         return problems;
     }
 
-    private List<Problem> field(Schema.Field field, Schema writer, Place place) {
+    /** @param readers the names of the writer's fields that are read so far, each with the field that reads it */
+    private List<Problem> field(Schema.Field field, Schema writer, Map<String, String> readers, Place place) {
         effort.spend(1L + field.aliases().size());
         Schema.Field written = writer.getField(field.name());
         for (String alias : field.aliases()) {
@@ -182,10 +184,15 @@ final class Resolution {
             }
             written = other == null ? written : other;
         }
-        if (written != null) {
-            return compare(field.schema(), written.schema(), place);
+        if (written == null) {
+            return field.hasDefaultValue() ? List.of() : problem(() -> mismatches.missingDefault(place));
         }
-        return field.hasDefaultValue() ? List.of() : problem(() -> mismatches.missingDefault(place));
+        List<Problem> problems = compare(field.schema(), written.schema(), place);
+        String name = written.name();
+        String rival = readers.putIfAbsent(name, field.name());
+        return rival == null
+                ? problems
+                : joined(problems, kept(new Problem(true, () -> mismatches.sharedField(place, rival, name))));
     }
 
     private List<Problem> symbols(Schema reader, Schema writer, Place place) {

@@ -27,11 +27,13 @@ import org.apache.avro.data.TimeConversions;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value of a logical type keeps its meaning in each compatible version. */
 class MeaningTest {
@@ -102,6 +104,42 @@ class MeaningTest {
         for (Direction direction : Direction.values()) {
             assertThat(problems(type(newer), type(earlier), direction)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'type':'long','logicalType':'date'}",
+                "{'type':'int','logicalType':'timestamp-micros'}",
+                "{'type':'long','logicalType':'time-millis'}"
+            })
+    void aLogicalTypeThatTheLibraryIgnoresMayBeCorrected(String earlier) throws Exception {
+        assertThat(new Schema.Parser().parse(Avros.json(earlier)).getLogicalType())
+                .isNull();
+        assertThat(problems(type("long timestamp-millis"), earlier, Direction.BACKWARD))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'name':'cents'", "'name':'price','aliases':['cents']"})
+    void twoFieldsMayNotReadTheSameOne(String first) throws Exception {
+        String record = "{'type':'record','name':'R','fields':[%s]}";
+        String field = "{%s,'type':'int','default':0}";
+        String writer = record.formatted(field.formatted("'name':'cents'"));
+        String reader =
+                record.formatted(field.formatted(first) + "," + field.formatted("'name':'net','aliases':['cents']"));
+        Schema written = new Schema.Parser().parse(Avros.json(writer));
+        GenericRecord read = (GenericRecord)
+                read(new byte[] {10}, written, new Schema.Parser().parse(Avros.json(reader)), new GenericData());
+
+        assertThat(List.of(read.get(0), read.get(1))).containsExactly(0, 5);
+        assertThat(problems(reader, writer, Direction.BACKWARD))
+                .singleElement()
+                .matches(Incompatibility::isMisreading)
+                .extracting(Incompatibility::place)
+                .isEqualTo("R.net");
+        assertThat(problems(reader.replace(",'aliases':['cents']", ""), writer, Direction.BACKWARD))
+                .isEmpty();
     }
 
     private static List<Incompatibility> problems(String newer, String earlier, Direction direction)
