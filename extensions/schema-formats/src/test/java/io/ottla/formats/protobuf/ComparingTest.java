@@ -73,7 +73,13 @@ class ComparingTest {
             2 | optional bool a = 1;               | optional bool a = 1 [default = true]; | A.a | A.a
             2 | optional bool a = 1;               | optional bool a = 1 [default = false]; | -  | -
             3 | bool a = 1; bool b = 2;            | bool b = 1; bool a = 2;               | A.b A.a | A.b A.a
-            3 | bool a = 1;                        | bool old_a = 1; string a = 2;         | -   | -
+            3 | bool a = 1; bool b = 2;            | bool b = 1;                           | A.b | A.b
+            3 | bool a = 1;                        | bool b = 1; bool a = 2;               | A.b | A.b
+            3 | bool a = 1; bool b = 2;            | bool a = 2; reserved 1;               | -   | -
+            3 | bool a = 1; bool new_a = 2;        | bool a = 2;                           | -   | -
+            3 | bool a = 1;                        | bool b = 1; string a = 2;             | -   | -
+            3 | bool a = 1;                        | bool old_a = 1; bool a = 2;           | -   | -
+            3 | bool a = 1;       | bool b = 1 [deprecated = true]; bool a = 2;            | -   | -
             3 | E e = 1; enum E { Z = 0; P = 1; }  | E e = 1; enum E { Z = 0; N = 1; P = 2; } | A.e | A.e
             3 | E e = 1; enum E { Z = 0; P = 1; }  | E e = 1; enum E { Z = 0; Q = 1; N = 2; } | - | -
             2 | optional E e = 1; enum E { X = 1; Y = 2; } | optional E e = 1; enum E { Y = 2; X = 1; } | A.e | A.e

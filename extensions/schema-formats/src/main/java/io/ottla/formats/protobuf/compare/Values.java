@@ -1,7 +1,6 @@
 package io.ottla.formats.protobuf.compare;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -31,9 +30,7 @@ final class Values {
     }
 
     void compare(FieldDescriptor read, FieldDescriptor written) {
-        if (hasField(read.getContainingType(), written)
-                && hasField(written.getContainingType(), read)
-                && !read.getName().equals(written.getName())) {
+        if (isOtherField(read, written)) {
             misreadings.otherField(read, written);
         } else if (written.isRepeated() && !read.isRepeated()) {
             misreadings.oneOfMany(read, written);
@@ -49,8 +46,31 @@ final class Values {
         }
     }
 
-    private static boolean hasField(Descriptor message, FieldDescriptor namesake) {
-        return message.findFieldByName(namesake.getName()) != null;
+    /** Tells if two fields of one number are different ones. Another name alone is a renaming. */
+    private static boolean isOtherField(FieldDescriptor read, FieldDescriptor written) {
+        if (read.getName().equals(written.getName())) {
+            return false;
+        }
+        FieldDescriptor readElsewhere = written.getContainingType().findFieldByName(read.getName());
+        FieldDescriptor writtenElsewhere = read.getContainingType().findFieldByName(written.getName());
+        if (readElsewhere == null) {
+            return writtenElsewhere != null && !isReplacement(written, writtenElsewhere, read);
+        }
+        return writtenElsewhere != null || !isReplacement(read, readElsewhere, written);
+    }
+
+    /**
+     * Tells if a name has two numbers since one field replaces another, as {@code id} does {@code old_id}.
+     *
+     * @param namesake the other version's field with the name of {@code field}
+     * @param renamed the other version's field with its number
+     */
+    private static boolean isReplacement(FieldDescriptor field, FieldDescriptor namesake, FieldDescriptor renamed) {
+        return field.getType() != namesake.getType()
+                || renamed.getName().contains(field.getName())
+                || renamed.toProto().getOptions().getDeprecated()
+                || namesake.toProto().getOptions().getDeprecated()
+                || field.getContainingType().isReservedNumber(namesake.getNumber());
     }
 
     /** @param part returns the field itself, or the key or value of a map */
