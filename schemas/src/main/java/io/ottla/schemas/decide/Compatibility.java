@@ -83,11 +83,10 @@ public final class Compatibility {
         List<String> problems = new ArrayList<>();
         for (Direction direction : config.level().directions()) {
             List<Incompatibility> found = candidate.parsed().compareWith(parsed, direction, effort);
-            boolean isInherited = found.stream().anyMatch(Incompatibility::isMisreading)
-                    && latest.filter(later -> misreads(later, parsed, direction))
-                            .isPresent();
+            List<Incompatibility> inherited = latest.map(later -> inherited(found, later, parsed, direction))
+                    .orElse(List.of());
             found.stream()
-                    .filter(one -> !(isInherited && one.isMisreading()))
+                    .filter(one -> !inherited.contains(one))
                     .limit(MESSAGES_MAX)
                     .forEach(one -> problems.add(sentences(one, direction, version)));
         }
@@ -95,13 +94,28 @@ public final class Compatibility {
     }
 
     /**
-     * Tells if two stored versions misread each other. Some registries allow that. No schema agrees with both, so a
-     * candidate follows the later one.
+     * The misreadings among {@code found} that two stored versions have too. Some registries allow that. No schema agrees
+     * with both, so a candidate follows the later one. It may rename a field, so places count only if it has more.
      */
-    private boolean misreads(Version later, ParsedSchema earlier, Direction direction) {
+    private List<Incompatibility> inherited(
+            List<Incompatibility> found, Version later, ParsedSchema earlier, Direction direction) {
+        List<Incompatibility> misreadings =
+                found.stream().filter(Incompatibility::isMisreading).toList();
+        if (misreadings.isEmpty()) {
+            return misreadings;
+        }
+        List<String> places = placesOfMisreadings(later, earlier, direction);
+        return misreadings.stream()
+                .filter(one -> misreadings.size() <= places.size() || places.contains(one.place()))
+                .toList();
+    }
+
+    private List<String> placesOfMisreadings(Version later, ParsedSchema earlier, Direction direction) {
         try {
             return parser.parse(later, registry.catalog(), effort).compareWith(earlier, direction, effort).stream()
-                    .anyMatch(Incompatibility::isMisreading);
+                    .filter(Incompatibility::isMisreading)
+                    .map(Incompatibility::place)
+                    .toList();
         } catch (InvalidSchemaException invalid) {
             throw new IllegalStateException("The version was compared once already", invalid);
         }

@@ -53,6 +53,31 @@ class MisreadingsTest {
     }
 
     @Test
+    void anotherMisreadingStillCountsAgainstAVersionThatTheLatestMisreads() throws Exception {
+        String time = ",{'name':'at','type':{'type':'long','logicalType':'timestamp-%s'},'default':0}";
+        avro.setLevel("FULL_TRANSITIVE");
+        avro.store(1, order(2, time.formatted("millis")));
+        avro.store(2, order(4, ""));
+
+        assertThat(avro.verdictOn(order(4, time.formatted("micros"))))
+                .startsWith("409")
+                .contains("misreads records of version 1, at Order.at")
+                .doesNotContain("Order.price");
+        assertThat(avro.verdictOn(order(4, time.formatted("millis")))).isEqualTo("id 3");
+    }
+
+    @Test
+    void aFieldThatIsMisreadAlreadyMayBeRenamed() throws Exception {
+        RealRegistry protobuf = new RealRegistry("PROTOBUF");
+        String file = "syntax = 'proto3'; message A { %s = 1; }";
+        protobuf.setLevel("FULL_TRANSITIVE");
+        protobuf.store(1, file.formatted("int32 a"));
+        protobuf.store(2, file.formatted("int64 a"));
+
+        assertThat(protobuf.verdictOn(file.formatted("int64 b"))).isEqualTo("id 3");
+    }
+
+    @Test
     void aTransitiveLevelSeesAChangeOfMeaningInTwoSteps() throws Exception {
         avro.setLevel("BACKWARD_TRANSITIVE");
         avro.register("{'type':'long','logicalType':'timestamp-millis'}");
