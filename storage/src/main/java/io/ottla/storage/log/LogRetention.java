@@ -53,7 +53,7 @@ public final class LogRetention {
 
     /** Like {@link #apply}, but leaves the log's start where it is. A follower gives up only what its leader has. */
     public int applyAsFollower(long nowMs) {
-        return run(this::countBeforeStart, nowMs);
+        return run(() -> closedBeforeStart(nowMs), nowMs);
     }
 
     /** True if a closed segment lies wholly before the log's start. */
@@ -86,10 +86,13 @@ public final class LogRetention {
         return usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
     }
 
-    private int countBeforeStart() {
-        boolean isAllBefore =
-                log.logStartOffset >= log.logEndOffset && log.segments.active().sizeBytes() > 0;
-        return isAllBefore ? log.segments.count() : Math.max(0, log.segments.floor(log.logStartOffset));
+    /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
+    private int closedBeforeStart(long nowMs) throws IOException {
+        LogSegment active = log.segments.active();
+        if (log.logStartOffset > active.baseOffset() && active.sizeBytes() > 0) {
+            appender.rollAtEnd(nowMs);
+        }
+        return Math.max(0, log.segments.floor(log.logStartOffset));
     }
 
     private int expired(long nowMs) throws IOException {

@@ -39,6 +39,25 @@ class LogRetentionTest {
         assertThat(bed.readAll(5)).hasSize(1);
     }
 
+    /** The leader deletes its only segment again and again, and a record arrives before each check of the follower. */
+    @Test
+    void aFollowerFreesASegmentThatNeverFills() {
+        bed.with("segment.bytes", 1 << 20).open();
+        fill(100);
+        long fullBytes = bed.log.sizeBytes();
+
+        for (int round = 0; round < 3; round++) {
+            bed.log.updateHighWatermark(bed.log.logEndOffset());
+            bed.log.advanceLogStartOffset(bed.log.logEndOffset());
+            bed.append("new");
+            bed.log.retention().applyAsFollower(bed.nowMs);
+        }
+
+        assertThat(bed.log.sizeBytes()).isLessThan(fullBytes / 10);
+        assertThat(bed.log.logStartOffset()).isEqualTo(102);
+        assertThat(bed.readAll(102)).containsOnlyKeys(102L);
+    }
+
     @Test
     void deletesFilesOnlyAfterTheDelay() {
         bed.with("retention.bytes", 0).open();
