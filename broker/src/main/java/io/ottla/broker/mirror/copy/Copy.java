@@ -207,8 +207,8 @@ final class Copy {
     }
 
     /**
-     * Takes the source's first offset for {@link #probedTimestampMs}, or -1. A filler cannot be taken back, so only a
-     * promotion closes a gap. Until then, records that come late are still copied.
+     * Takes the source's first offset for {@link #probedTimestampMs}, or -1. A filler cannot be taken back, so a gap
+     * stays open until a promotion, or until it has lasted. Meanwhile, records that come late are still copied.
      */
     Optional<Setback> probed(long foundOffset, long nowMs) {
         if (foundOffset >= firstLackedOffset()) {
@@ -226,8 +226,9 @@ final class Copy {
                 .mirror()
                 .filter(mirror -> mirror.state() == TopicMirror.State.PROMOTING)
                 .isPresent();
+        long deleteRetentionMs = partition.settings().log().compaction().deleteRetentionMs();
         return noting(
-                isPromoting
+                isPromoting || gap.hasLasted(deleteRetentionMs, nowMs)
                         ? batches.skipTo(sourceStart, nowMs).or(() -> batches.closeGap(sourceEnd, nowMs))
                         : Optional.empty());
     }

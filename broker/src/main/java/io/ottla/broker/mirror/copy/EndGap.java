@@ -16,6 +16,7 @@ import java.util.Optional;
 final class EndGap {
     private static final long PROBE_EVERY_MS = 5_000;
     private static final int EMPTY_ANSWERS_MIN = 3;
+    private static final long OPEN_MS_MAX = 3_600_000;
     private static final long NONE = -1;
 
     /** The empty answers since the last probe. */
@@ -24,6 +25,7 @@ final class EndGap {
     private long countedSinceMs;
     private long withheldOffset = NONE;
     private boolean isCompacted;
+    private long compactedSinceMs;
 
     void forget() {
         emptyAnswers = 0;
@@ -51,7 +53,16 @@ final class EndGap {
 
     void noteNoRecord() {
         withheldOffset = NONE;
+        compactedSinceMs = isCompacted ? compactedSinceMs : countedSinceMs;
         isCompacted = true;
+    }
+
+    /**
+     * True once the gap has lasted an hour, or a tenth of {@code deleteRetentionMs}. Only this leader knows how old it is.
+     * After half of that setting, the next one would have to stop as stale.
+     */
+    boolean hasLasted(long deleteRetentionMs, long nowMs) {
+        return isCompacted && nowMs - compactedSinceMs >= Math.min(OPEN_MS_MAX, deleteRetentionMs / 10);
     }
 
     boolean isCompacted() {

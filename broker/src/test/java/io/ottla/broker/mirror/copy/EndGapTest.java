@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class EndGapTest {
     private static final long SOURCE_END = 10;
     private static final long NOT_FOUND = -1;
+    private static final long HOUR_MS = Duration.ofHours(1).toMillis();
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
     private final MirroredTopic topic = new MirroredTopic("compact");
@@ -38,7 +39,7 @@ class EndGapTest {
     private Optional<Setback> answerWithRecordAt(long offset) {
         ByteBuffer batch = Records.builder(nowMs, "a").build();
         RecordBatch.at(batch, 0).stampBaseOffset(offset);
-        var data = new FetchResponse.PartitionData().logStartOffset(0).highWatermark(SOURCE_END);
+        var data = new FetchResponse.PartitionData().logStartOffset(0).highWatermark(Math.max(SOURCE_END, offset + 1));
         return topic.onShard((partition, turn) -> copy.take(data, batch, nowMs));
     }
 
@@ -62,7 +63,7 @@ class EndGapTest {
     }
 
     @Test
-    void aGapIsOnlyReportedBeforeThePromotion() {
+    void aNewGapIsOnlyReported() {
         assertThat(probe(NOT_FOUND)).isEmpty();
 
         assertThat(report().endOffset()).isOne();
@@ -110,6 +111,46 @@ class EndGapTest {
 
         assertThat(report().lagMs()).isZero();
         assertThat(answerWithRecordAt(9)).isEmpty();
+    }
+
+    @Test
+    void aNewLeaderGoesOnBehindAGapThatHasLasted() {
+        probeFor(HOUR_MS, NOT_FOUND);
+        nowMs += DAY_MS;
+
+        copy = newLeader();
+
+        assertThat(answerWithRecordAt(SOURCE_END)).isEmpty();
+        assertThat(report().endOffset()).isEqualTo(SOURCE_END + 1);
+        assertThat(report().skippedOffsets()).isEqualTo(9);
+    }
+
+    @Test
+    void aGapIsClosedSoonerWhereTheMirrorWouldSoonBeStale() {
+        topic.broker.setConfig(MirroredTopic.NAME, "delete.retention.ms", "600000");
+
+        probeFor(40_000, NOT_FOUND);
+        assertThat(report().endOffset()).isOne();
+        probeFor(20_000, NOT_FOUND);
+
+        assertThat(report().endOffset()).isEqualTo(SOURCE_END);
+    }
+
+    @Test
+    void aRecordThatAProbeFindsRestartsTheHour() {
+        probeFor(HOUR_MS / 2, NOT_FOUND);
+        probeFor(HOUR_MS, 4);
+
+        probeFor(HOUR_MS / 2, NOT_FOUND);
+
+        assertThat(report().endOffset()).isOne();
+    }
+
+    private void probeFor(long durationMs, long foundOffset) {
+        long untilMs = nowMs + durationMs;
+        while (nowMs < untilMs) {
+            assertThat(probe(foundOffset)).isEmpty();
+        }
     }
 
     @Test
