@@ -215,7 +215,8 @@ final class Copy {
             gap.noteRecordAt(foundOffset);
             return Optional.empty();
         }
-        Optional<Setback> refusal = gap.isCompacted() ? Optional.empty() : batches.refusalOfGap(gap.seenMs());
+        boolean isNewGap = !gap.isCompacted() && firstLackedOffset() < sourceEnd;
+        Optional<Setback> refusal = isNewGap ? batches.refusalOfGap(gap.seenMs()) : Optional.empty();
         if (refusal.isPresent()) {
             return refusal;
         }

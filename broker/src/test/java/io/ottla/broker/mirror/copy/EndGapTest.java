@@ -154,6 +154,21 @@ class EndGapTest {
     }
 
     @Test
+    void aCompleteMirrorIsNotStaleWhenTheSourceHasCompactedItsLastBatch() {
+        assertThat(answerWithRecordAt(SOURCE_END - 1)).isEmpty();
+        nowMs += DAY_MS;
+        copy = newLeader();
+        var empty = new FetchResponse.PartitionData().logStartOffset(0).highWatermark(SOURCE_END);
+        Optional<Setback> setback = topic.onShard((partition, turn) -> copy.take(empty, ByteBuffer.allocate(0), nowMs));
+        assertThat(setback).isEmpty();
+
+        assertThat(probe(NOT_FOUND)).isEmpty();
+
+        assertThat(report().lagMs()).isZero();
+        assertThat(report().skippedOffsets()).isZero();
+    }
+
+    @Test
     void aGapThatIsFoundTooLateStopsThePartition() {
         nowMs += DAY_MS;
 
