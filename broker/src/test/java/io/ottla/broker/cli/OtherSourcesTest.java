@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class OtherSourcesTest {
     private static final String TOPIC = "table";
+
+    /** Has the hash code of {@link #TOPIC}, and so shares its shard and its fetches. */
+    private static final String NEIGHBOUR = "tabmF";
 
     private final int sourcePort = FreePorts.pick();
     private final SourceProxy proxy = new SourceProxy(sourcePort);
@@ -91,6 +96,35 @@ class OtherSourcesTest {
         assertThat(sites.succeed("promote", "old", "--quiet-seconds", "1"))
                 .contains("Note: table skips 3 offsets at its end");
         assertThat(sites.mirror.send(TOPIC, "own")).isEqualTo(3);
+    }
+
+    @Test
+    void aGapIsFoundAlthoughAnotherTopicHasRecordsInEachAnswer() throws Exception {
+        sites.source.create(NEIGHBOUR, Map.of());
+        try (var producer = sites.source.producer(Map.of("linger.ms", 0))) {
+            Runnable write = () -> {
+                var unused = producer.send(new ProducerRecord<>(NEIGHBOUR, "busy"));
+                producer.flush();
+            };
+            proxy.findsNoTimestamp = true;
+            proxy.records = records -> {
+                write.run();
+                boolean isOfNeighbour =
+                        UTF_8.decode(records.duplicate()).toString().contains("busy");
+                return isOfNeighbour ? records : ByteBuffer.allocate(0);
+            };
+            write.run();
+            sites.source.create(TOPIC, Map.of("cleanup.policy", "compact"));
+            sites.source.send(TOPIC, "a", "b", "c");
+            sites.succeed("start", "old", "--topics", TOPIC + "|" + NEIGHBOUR);
+
+            assertThat(sites.succeed("promote", "old", "--topic", TOPIC, "--quiet-seconds", "1"))
+                    .contains("Note: table skips 3 offsets at its end");
+
+            proxy.records = UnaryOperator.identity();
+        }
+        sites.awaitCopy(NEIGHBOUR);
+        assertThat(sites.mirror.read(NEIGHBOUR, "reader")).isEqualTo(sites.source.read(NEIGHBOUR, "reader"));
     }
 
     private void hideAllRecords() throws Exception {

@@ -36,6 +36,8 @@ final class SourceFetcher {
     /** The version of Fetch in Kafka 4.0. Brokers with later ones keep the last batch of a compacted log. */
     private static final int LAST_VERSION_WITH_GAPS_AT_END = 17;
 
+    private static final int ALONE_EVERY_MS = 2_000;
+
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
     final PeerAddress address;
@@ -54,6 +56,12 @@ final class SourceFetcher {
     private boolean isBusy;
 
     private boolean isLookDue;
+
+    /** True if the last answer was of a source that may have gaps, and had records. */
+    private boolean mayHideGaps;
+
+    /** The earliest steady time of the next fetch for gaps alone. */
+    private long aloneAtMs = Long.MIN_VALUE;
 
     /** The time of day at which the last answered fetch was sent. */
     private OptionalLong seenMs = OptionalLong.empty();
@@ -107,6 +115,9 @@ final class SourceFetcher {
         } else if (!toProbe.isEmpty()) {
             listOffsets(toProbe, Copy::probedTimestampMs, this::probed);
         } else if (!session.isEmpty()) {
+            if (mayHideGaps && turn.steadyMs() >= aloneAtMs) {
+                leaveGapsAlone();
+            }
             isBusy = true;
             long sentMs = turn.nowMs();
             copier.freeAnswers(address);
@@ -121,11 +132,27 @@ final class SourceFetcher {
         if (!members.contains(copy) || toLocate.contains(copy)) {
             return;
         }
-        if (!copy.mustWait()) {
+        if (copy.mustWait()) {
+            pause(copy);
+        } else {
             waiting.remove(copy);
             session.include(copy);
-            return;
         }
+    }
+
+    /** Only an answer without any records shows a gap. So the other partitions, which may always have some, miss a fetch. */
+    private void leaveGapsAlone() {
+        aloneAtMs = turn.steadyMs() + ALONE_EVERY_MS;
+        if (session.copies().stream().anyMatch(this::mayEndInGap)) {
+            session.copies().stream().filter(copy -> !mayEndInGap(copy)).forEach(this::pause);
+        }
+    }
+
+    private boolean mayEndInGap(Copy copy) {
+        return session.isAsked(copy) && copy.mayEndInGap();
+    }
+
+    private void pause(Copy copy) {
         session.exclude(copy);
         waiting.add(copy);
         if (!isLookDue) {
@@ -204,17 +231,15 @@ final class SourceFetcher {
                 });
             }
         }
-        boolean mayHaveGaps =
-                bytes == 0 && response.throttleTimeMs() == 0 && answer.version() <= LAST_VERSION_WITH_GAPS_AT_END;
-        long pauseMs = mayHaveGaps && noteEmptyAnswer() ? SHORT_WAIT_MS : response.throttleTimeMs();
+        boolean mayHaveGaps = response.throttleTimeMs() == 0 && answer.version() <= LAST_VERSION_WITH_GAPS_AT_END;
+        mayHideGaps = mayHaveGaps && bytes > 0;
+        long pauseMs = mayHaveGaps && bytes == 0 && noteEmptyAnswer() ? SHORT_WAIT_MS : response.throttleTimeMs();
         endRequest(Math.max(pauseMs, copier.pauseAfter(bytes)));
     }
 
     /** Returns true if a partition may end in a gap. A source need not make such a fetch wait. */
     private boolean noteEmptyAnswer() {
-        List<Copy> lacking = session.copies().stream()
-                .filter(copy -> session.isAsked(copy) && copy.mayEndInGap())
-                .toList();
+        List<Copy> lacking = session.copies().stream().filter(this::mayEndInGap).toList();
         lacking.stream().filter(copy -> copy.noteEmptyAnswer(turn.nowMs())).forEach(toProbe::add);
         return !lacking.isEmpty();
     }
