@@ -30,7 +30,7 @@ public enum Accident {
     CRAWLING_DISK("a disk takes 3 s for each write", Slowness::prepareTwoDisks, Slowness::onCrawlingDisk),
     SLOW_READERS("eight consumers of 200 partitions pause; 1,024 open files", Crowds::prepare, Crowds::slowReaders),
     LEAKED_CONNECTIONS(
-            "a node restarts while its leader has 400 leaked connections; 1,024 open files",
+            "a node restarts while leaked connections fill its leader; 1,024 open files",
             Crowds::prepare,
             Crowds::leakedConnections),
     BUSY_FAILOVER(

@@ -3,7 +3,9 @@ package io.ottla.compat.accidents;
 import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.SocketChannel;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +29,16 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** Accidents in which clients take the files of node 1, which may open 1,024. */
 final class Crowds {
     private static final int OPEN_FILES = 1_024;
-    private static final int LEAKED = 400;
     private static final int READERS = 8;
     private static final int SEGMENTS = 10;
 
     /** A response with one record of each partition is too large for the buffers of its sockets. */
     private static final int RECORD_BYTES = 24 << 10;
+
+    private static final int ANSWER_MS = 10_000;
+
+    /** A frame with ApiVersions in version 0, without a client id. */
+    private static final byte[] API_VERSIONS = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1};
 
     private static final String TOPIC = "old";
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 200)
@@ -56,16 +62,22 @@ final class Crowds {
                 readers.add(pollOnce(nodes, reader));
                 serveNewClients(nodes);
             }
+            requireFiles(nodes);
             nodes.operator().finds("slow-readers", 1);
+            nodes.stop(2);
             Optional<Duration> time = timeToRejoin(nodes);
             serveNewClients(nodes);
-            if (Files.readString(nodes.node(1).settings().workFolder().resolve("broker.log"))
-                    .contains("Too many open files")) {
-                throw new IllegalStateException("node 1 has run out of files");
-            }
+            requireFiles(nodes);
             return time;
         } finally {
             readers.forEach(Consumer::close);
+        }
+    }
+
+    private static void requireFiles(ThreeNodes nodes) throws IOException {
+        if (Files.readString(nodes.node(1).settings().workFolder().resolve("broker.log"))
+                .contains("Too many open files")) {
+            throw new IllegalStateException("node 1 has run out of files");
         }
     }
 
@@ -119,15 +131,14 @@ final class Crowds {
 
     /** Returns the time until a restarted node is in sync again, while the leak lasts. */
     static Optional<Duration> leakedConnections(ThreeNodes nodes) throws IOException, InterruptedException {
-        TargetSettings first = nodes.node(1).settings();
-        List<SocketChannel> leaked = new ArrayList<>();
+        // The leak also takes the places that the node leaves.
+        nodes.stop(2);
+        List<Socket> leaked = new ArrayList<>();
         try {
-            while (leaked.size() < LEAKED) {
-                // A full broker may leave the attempt unanswered.
-                SocketChannel socket = SocketChannel.open();
-                leaked.add(socket);
-                socket.configureBlocking(false);
-                socket.connect(new InetSocketAddress(first.host(), first.port()));
+            boolean isAnswered = true;
+            while (isAnswered && leaked.size() < OPEN_FILES) {
+                leaked.add(new Socket());
+                isAnswered = greet(leaked.getLast(), nodes.node(1).settings());
             }
             Optional<Duration> time = timeToRejoin(nodes);
             if (time.isPresent()) {
@@ -135,15 +146,26 @@ final class Crowds {
             }
             return time;
         } finally {
-            for (SocketChannel socket : leaked) {
+            for (Socket socket : leaked) {
                 socket.close();
             }
         }
     }
 
-    /** Restarts node 2, which misses some records. */
+    /** Connects as a client does. Returns false if the broker does not answer, since it is full. */
+    private static boolean greet(Socket socket, TargetSettings broker) throws IOException {
+        try {
+            socket.setSoTimeout(ANSWER_MS);
+            socket.connect(new InetSocketAddress(broker.host(), broker.port()), ANSWER_MS);
+            socket.getOutputStream().write(API_VERSIONS);
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException | SocketException full) {
+            return false;
+        }
+    }
+
+    /** Starts node 2 after some records that it has missed. */
     private static Optional<Duration> timeToRejoin(ThreeNodes nodes) throws InterruptedException {
-        nodes.stop(2);
         nodes.numbers().tryToWrite();
         nodes.start(2);
         return nodes.patience().time(nodes::areInSync);
