@@ -161,8 +161,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     @Override
     public void frame(ByteBuf frame) {
         beginBurst();
-        if (placeClaim != null) {
-            waitForPlace(frame);
+        if (mustAskForPlace()) {
+            waitingFrame = frame;
+            waitForPlace(OwnCallers.sent(frame.nioBuffer()));
             return;
         }
         watchdog.noteRequest();
@@ -183,10 +184,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         });
     }
 
-    private void waitForPlace(ByteBuf first) {
-        waitingFrame = first;
+    /** True until a connection that was accepted without a place has asked for one. */
+    boolean mustAskForPlace() {
+        return placeClaim != null;
+    }
+
+    /** Reads nothing more until the connection has a place. */
+    void waitForPlace(boolean isOwn) {
         intake.hold();
-        placeClaim.make(OwnCallers.sent(first.nioBuffer()), () -> LateTasks.offer(loop.eventLoop(), this::endHold));
+        placeClaim.make(isOwn, () -> LateTasks.offer(loop.eventLoop(), this::endHold));
         placeClaim = null;
     }
 

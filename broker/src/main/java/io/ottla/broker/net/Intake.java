@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import io.netty.channel.Channel;
+import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.broker.net.frame.FrameMemory;
 
 /**
@@ -64,6 +65,11 @@ final class Intake implements FrameMemory {
 
     @Override
     public boolean takeBeginning(int frameBytes) {
+        if (frameBytes >= FrameAssembler.LARGE_FRAME_BYTES && connection.mustAskForPlace()) {
+            // Nodes begin with a small request. This one would keep its memory from served clients while it waits.
+            connection.waitForPlace(false);
+            return false;
+        }
         if (!network.backpressure().takeBeginning(frameBytes)) {
             return waitForRoom();
         }

@@ -49,23 +49,46 @@ class LeakedConnectionsTest {
         }
     }
 
+    private static FrameClient greetAsBroker(TestServer other) throws Exception {
+        FrameClient broker = other.connect();
+        ByteBuffer header = Encoder.encode(new RequestHeader().clientId("broker-2"), 2);
+        byte[] request = new byte[header.remaining()];
+        header.get(request);
+        broker.send(request);
+        other.next().answer(RawResponse.of("welcome"));
+        assertThat(broker.readText()).isEqualTo("welcome");
+        return broker;
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anotherBrokerIsServed(boolean doClientsSpeak) throws Exception {
         leak(PLACES + Admission.RESERVE_MIN + 10, doClientsSpeak);
-        try (FrameClient broker = server.connect()) {
-            ByteBuffer header = Encoder.encode(new RequestHeader().clientId("broker-2"), 2);
-            byte[] request = new byte[header.remaining()];
-            header.get(request);
-            broker.send(request);
-
-            server.next().answer(RawResponse.of("welcome"));
-
-            assertThat(broker.readText()).isEqualTo("welcome");
+        try (FrameClient unused = greetAsBroker(server)) {
             assertThat(leaked.get(PLACES).isClosedByBroker())
                     .as("the client that waited longest is closed")
                     .isTrue();
             server.awaitConnections(PLACES + 1);
+        }
+    }
+
+    @Test
+    void waitingClientsLeaveTheMemoryForRequestsToThoseWithAPlace() throws Exception {
+        String large = "echo" + "x".repeat(20_000);
+        try (TestServer small = new TestServer(InFlightLimits.of(32_000), atMost(1));
+                FrameClient served = small.connect();
+                FrameClient waiting = small.connect()) {
+            waiting.send(large);
+            // After an answer from each of the two I/O loops, that request has been read.
+            for (int loop = 0; loop < 2; loop++) {
+                greetAsBroker(small).close();
+            }
+
+            served.send(large);
+
+            assertThat(served.readText()).isEqualTo(large);
+            served.disconnect();
+            assertThat(waiting.readText()).isEqualTo(large);
         }
     }
 

@@ -61,6 +61,10 @@ final class TestServer implements AutoCloseable {
         this(ROOMY, connections, MAX_FRAME_BYTES);
     }
 
+    TestServer(InFlightLimits limits, Connections connections) throws IOException {
+        this(limits, connections, MAX_FRAME_BYTES);
+    }
+
     TestServer(InFlightLimits limits, RequestHandler handler) throws IOException {
         this(limits, UNLIMITED, handler);
     }
