@@ -41,6 +41,9 @@ public final class LogSlice implements Records, ReadResult {
         this.position = position;
         this.sizeInBytes = sizeInBytes;
         this.followed = followed;
+        if (pinned != null) {
+            pinned.addReader();
+        }
     }
 
     /** A slice of a file with remote records. It pins the file, and counts as {@linkplain #isFollowed followed}. */
@@ -151,6 +154,7 @@ public final class LogSlice implements Records, ReadResult {
     /** Closes the file for this slice. To be called once, from any thread; the slice cannot be used afterwards. */
     public void release() {
         if (file != null) {
+            file.removeReader();
             file.unpin();
         }
     }

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * still keeps open. The {@link FilePool} can close any file that is not {@linkplain PinnedFile#pin pinned}. So the budget
  * holds as long as readers ask before they pin a file. Any thread may use it.
  *
- * <p>A response pins its files until the client has read it, which may take minutes. So readers get less as more files
- * are pinned, and followers come before clients:
+ * <p>A response pins its files until the client has read it, which may take minutes. So readers get less as they pin more
+ * files, and followers come before clients:
  *
  * <pre>
- *   pinned files    records in a client's response    in a follower's response
+ *   readers pin     records in a client's response    in a follower's response
  *   below 1/2       of all partitions                 of all partitions
  *   below 3/4       of one partition                  of all partitions
  *   below 7/8       of one partition                  of one partition
@@ -24,7 +24,7 @@ public final class FileBudget {
 
     private final int filesMax;
     private final AtomicInteger open = new AtomicInteger();
-    private final AtomicInteger pinned = new AtomicInteger();
+    private final AtomicInteger read = new AtomicInteger();
 
     /** A response's wish for one more file. The first file of a follower's response is always granted. */
     public enum Claim {
@@ -52,7 +52,7 @@ public final class FileBudget {
     }
 
     /**
-     * True if so many files are pinned that responses to clients shrink. Unread ones alone stay just below one half,
+     * True if readers pin so many files that responses to clients shrink. Unread ones alone stay just below one half,
      * since sockets take their first partitions at once.
      */
     public boolean isShort() {
@@ -60,7 +60,7 @@ public final class FileBudget {
     }
 
     private boolean isBelow(int eighths) {
-        return (long) pinned.get() * EIGHTHS < (long) filesMax * eighths;
+        return (long) read.get() * EIGHTHS < (long) filesMax * eighths;
     }
 
     boolean isExceeded() {
@@ -71,7 +71,7 @@ public final class FileBudget {
         open.addAndGet(change);
     }
 
-    void countPinned(int change) {
-        pinned.addAndGet(change);
+    void countRead(int change) {
+        read.addAndGet(change);
     }
 }

@@ -24,6 +24,8 @@ public final class PinnedFile {
     /** The sum of {@link #OWNER}, until the release, and of {@link #PIN} for each pin. */
     private final AtomicInteger holders = new AtomicInteger(OWNER);
 
+    private final AtomicInteger readers = new AtomicInteger();
+
     /** The caller is the owner. */
     public PinnedFile(DiskFile file, String name, FileBudget budget) {
         this.file = file;
@@ -46,9 +48,6 @@ public final class PinnedFile {
         if (before <= 0) {
             throw new IllegalStateException(name + " is closed already");
         }
-        if (before == OWNER) {
-            budget.countPinned(1);
-        }
         return this;
     }
 
@@ -58,10 +57,24 @@ public final class PinnedFile {
         if (left < 0) {
             throw new IllegalStateException(name + " was unpinned more often than pinned");
         }
-        if (left < PIN) {
-            budget.countPinned(-1);
-        }
         closeIfUnused(left);
+    }
+
+    /**
+     * Notes that one of the pins is a reader's. Only these count against other readers: the pins of flushes would keep
+     * records from consumers for as long as the disk is slow.
+     */
+    public void addReader() {
+        if (readers.getAndIncrement() == 0) {
+            budget.countRead(1);
+        }
+    }
+
+    /** To be called once for each {@link #addReader}, from any thread. */
+    public void removeReader() {
+        if (readers.decrementAndGet() == 0) {
+            budget.countRead(-1);
+        }
     }
 
     /** Ends the owner's use. To be called once. */

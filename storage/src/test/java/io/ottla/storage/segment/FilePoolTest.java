@@ -70,17 +70,18 @@ class FilePoolTest {
     }
 
     @Test
-    void aFileWithManyPinsCountsOnce() throws IOException {
-        PinnedFile shared = files.get(0).opened().pin().pin().pin();
+    void aFileWithManyReadersCountsOnce() throws IOException {
+        PinnedFile shared = files.get(0).opened().pin();
+        shared.addReader();
+        shared.addReader();
         assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isTrue();
 
-        files.get(1).opened().pin();
+        files.get(1).opened().pin().addReader();
         files.get(0).close();
-        shared.unpin();
-        shared.unpin();
+        shared.removeReader();
         assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isFalse();
 
-        shared.unpin();
+        shared.removeReader();
         assertThat(pool.budget().grants(FileBudget.Claim.MORE_FOR_CLIENT)).isTrue();
     }
 

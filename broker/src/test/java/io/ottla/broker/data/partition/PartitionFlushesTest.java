@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class PartitionFlushesTest {
     private static final int PARTITIONS = 200;
     private static final int FILES_OF_A_FLUSH = 3;
+    private static final int SAFE_PARTITIONS = 10;
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final Requests requests = new Requests(broker);
@@ -22,7 +24,7 @@ class PartitionFlushesTest {
     @BeforeEach
     void rollManySegmentsAtOnce() {
         broker.createTopic("many", PARTITIONS, "segment.ms", "60000");
-        broker.createTopic("safe", 1, "flush.messages", "1");
+        broker.createTopic("safe", SAFE_PARTITIONS, "flush.messages", "1");
         appendToEach();
         broker.settle();
         broker.advance(61_000);
@@ -47,6 +49,21 @@ class PartitionFlushesTest {
     void flushesHoldFewFilesOpen() {
         assertThat(broker.disk.openFiles())
                 .isLessThanOrEqualTo(SimulatedBroker.OPEN_FILES + PartitionFlushes.AT_A_TIME * FILES_OF_A_FLUSH);
+    }
+
+    @Test
+    void consumersGetRecordsWhileFlushesWaitForTheDisk() {
+        for (int partition = 0; partition < SAFE_PARTITIONS; partition++) {
+            produce("safe", partition);
+        }
+        broker.turnShards();
+
+        var fetch = requests.sendFetch(Requests.fetchRequest("many", Requests.at(0, 1), Requests.at(1, 1)));
+        broker.advanceShardsOnly(1_000);
+
+        assertThat(fetch.response().responses().getFirst().partitions())
+                .extracting(partition -> Records.values(partition.records()))
+                .containsExactly(List.of("1:x"), List.of("1:x"));
     }
 
     @Test
