@@ -61,7 +61,7 @@ final class Replication {
                             epoch, fetcher(), begun.snapshot(), begun.position(), FetchLimits.DEFAULTS.maxBytes()),
                     nowMs);
         }
-        return member.send(leaderId, request(FetchLimits.DEFAULTS), nowMs);
+        return member.send(leaderId, request(FetchLimits.within(member.timeouts)), nowMs);
     }
 
     /** Asks any node for the present leader. The addresses in the log may be out of date, and a new log has none. */
