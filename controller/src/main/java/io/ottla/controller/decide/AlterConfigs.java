@@ -30,7 +30,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
         configs.forEach((resource, values) -> {
             SortedMap<String, Optional<String>> changes = new TreeMap<>(values);
             for (String key : input.image().configs().of(resource).keySet()) {
-                if (!ConfigChange.isOfMirror(resource, key)) {
+                if (!ConfigChange.isOfMirror(resource, key) && !key.equals(SchemasTopic.DELETED_EPOCH)) {
                     changes.putIfAbsent(key, Optional.empty());
                 }
             }

@@ -39,6 +39,19 @@ class SchemasTopicTest {
     }
 
     @Test
+    void aRequestThatReplacesAllDefaultsKeepsTheNoteOfItsDeletion() {
+        create(Map.of());
+        delete();
+
+        var defaults = Map.of("min.insync.replicas", Optional.of("1"));
+        assertThat(cluster.accept(new AlterConfigs(Map.of(ConfigResource.CLUSTER_DEFAULT, defaults), false)))
+                .containsValue(Optional.empty());
+        create(Map.of());
+
+        assertThat(cluster.partition(NAME, 0).leaderEpoch()).isPositive();
+    }
+
+    @Test
     void itGetsNoSecondPartition() {
         create(Map.of());
 
