@@ -8,13 +8,16 @@ import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.MirrorPlan;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.text.ShellWord;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -45,6 +48,9 @@ final class MirrorProgram extends ClientCommand {
     private static final Pattern LIST = Pattern.compile("(?<!\\\\),(?![^{\\[]*[}\\]])|(^|\\|)\\s|\\s(\\||$)");
 
     private static final Pattern WILDCARD = Pattern.compile("(?<!\\\\)[\\w-]\\*");
+
+    /** Such a command reaches to the end of its line. */
+    private static final Pattern ADVISED = Pattern.compile("[Rr]un: ottla mirror ");
 
     /** The word after {@code mirror}, if it names a command. */
     private String step = "";
@@ -161,6 +167,10 @@ final class MirrorProgram extends ClientCommand {
 
     /** Refuses lists and wildcards, too. They are valid, but would leave out topics or groups without a word. */
     private static String regularExpression(String text) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
+            throw new TypeConversionException(
+                    "a pattern has at most 32,767 bytes; write '.*' for any text, as in 'orders.*'");
+        }
         if (text.isBlank() || LIST.matcher(text).find()) {
             throw new TypeConversionException(
                     "'" + text
@@ -202,23 +212,36 @@ final class MirrorProgram extends ClientCommand {
         ParseResult parsed = mirror.subcommand();
         Optional<String> source = Optional.ofNullable(parsed.matchedPositionalValue(0, (String) null))
                 .map(name -> name.toLowerCase(Locale.ROOT));
+        Consumer<String> say = line -> say(addressed(line, parsed));
         try (var connections = connect(parsed)) {
             MirrorCluster cluster = new MirrorCluster(connections, ClientClock.REAL);
             switch (parsed.commandSpec().name()) {
-                case "start" -> start(new MirrorStart(cluster, source.orElseThrow(), this::say), parsed);
+                case "start" -> start(new MirrorStart(cluster, source.orElseThrow(), say), parsed);
                 case "promote" -> {
                     Set<String> accepted = Set.copyOf(parsed.matchedOptionValue(ACCEPT, List.<String>of()));
                     var order = new Promotion.Order(source.orElseThrow(), topics(parsed), accepted);
-                    promote(new Promotion(cluster, order, this::say), parsed);
+                    promote(new Promotion(cluster, order, say), parsed);
                 }
                 default -> {
                     MirrorStatus status = MirrorStatus.of(cluster, source);
-                    output.text(status.lines());
+                    output.text(status.lines().stream()
+                            .map(line -> addressed(line, parsed))
+                            .toList());
                     output.json(status::toJson);
                 }
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Gives an advised command the address and the login of this one. It would go to localhost:9092, which may be the source. */
+    private static String addressed(String line, ParseResult parsed) {
+        if (!ADVISED.matcher(line).find()) {
+            return line;
+        }
+        Stream<String> options =
+                StatusProgram.commandLines(parsed).connection().stream().map(ShellWord::of);
+        return Stream.concat(Stream.of(line), options).collect(Collectors.joining(" "));
     }
 
     private void start(MirrorStart start, ParseResult parsed) throws IOException, InterruptedException {

@@ -33,7 +33,13 @@ record Promotions(MirrorSites sites) {
 
     /** Runs the command that a refusal has advised. */
     void follow(CommandRun refusal) {
-        sites.succeed(wordsAfter("[Rr]un: ottla mirror ", refusal.out()));
+        CommandRun run = CommandRun.of(MirrorProgram::new, addressed(wordsAfter("[Rr]un: ottla ", refusal.out())));
+        assertThat(run.exitCode()).as(run.toString()).isZero();
+    }
+
+    private String[] addressed(String[] words) {
+        assertThat(words).endsWith("--bootstrap-server", sites.mirror.broker.bootstrapServers());
+        return words;
     }
 
     /** Promotes with the option that a refusal has offered. */

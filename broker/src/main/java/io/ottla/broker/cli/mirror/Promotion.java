@@ -78,6 +78,7 @@ public final class Promotion {
         boolean isFresh = stock.isFresh(survey, clock.steadyMs());
         List<MirrorCluster.Topic> topics = open();
         if (isFresh) {
+            stock.checkCopying(survey, namesOf(topics));
             stock.check(survey, topics, "Nothing was changed.");
         }
         stock.tell(survey, topics);

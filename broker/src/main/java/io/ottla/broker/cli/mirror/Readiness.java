@@ -48,9 +48,9 @@ final class Readiness {
         for (TopicPartition name : survey.partitionsOf(topics)) {
             PartitionReport report = reports.get(name);
             if (report != null && !report.stopped().isEmpty()) {
-                throw new RefusedException(
-                        name + " has " + report.trouble().orElseThrow()
-                                + ". Delete the topic to copy it anew, or promote it with --now. Producers that have moved are held until then, or until --cancel");
+                throw new RefusedException(name + " has " + report.trouble().orElseThrow()
+                        + ". Delete the topic to copy it anew, or keep it as it is by 'promote " + source + " --topic "
+                        + name.topic() + " --now'. Producers that have moved are held until then, or until --cancel");
             }
             first = first.or(() -> obstacleIn(report).map(why -> name + ": " + why));
             seen.put(name, report == null ? -1 : report.sourceEndOffset());
@@ -66,12 +66,19 @@ final class Readiness {
         return obstacleIn(survey.keeper(source), topics, askedMs - quietSinceMs - quietMs);
     }
 
+    static String adviceToKeep(String source, String topic) {
+        return "To keep it as it is, run: ottla mirror promote " + source + " --topic " + topic + " --now";
+    }
+
     private Optional<String> obstacleIn(PartitionReport report) {
         if (report == null) {
             return Optional.of(Survey.whyUnreported(source));
         }
         if (report.trouble().isPresent()) {
-            return report.trouble().map(fault -> fault + ". If the source is lost, promote with --now");
+            return report.trouble()
+                    .map(fault -> fault
+                            + ". If the source is lost, promote with --now. If only this topic is, delete it here. "
+                            + adviceToKeep(source, report.partition().topic()));
         }
         if (report.sourceEndOffset() != report.endOffset() || report.lagMs() > LAG_MAX_MS) {
             return Optional.of("it is behind the source; stop or move the producers there");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns a stock into lines for people. Pure. */
 final class StockLines {
@@ -64,6 +65,17 @@ final class StockLines {
         return groupedBy(gaps, Gap::kind).values().stream()
                 .flatMap(alike -> first(alike, label, StockLines::describe).stream())
                 .toList();
+    }
+
+    /** The value of {@code --accept} for these gaps. A kind stands for more names than are shown. */
+    static String acceptance(List<Gap> gaps) {
+        return groupedBy(gaps, Gap::kind).entrySet().stream()
+                .flatMap(kind -> {
+                    List<String> names =
+                            kind.getValue().stream().map(Gap::name).distinct().toList();
+                    return names.size() > SHOWN_MAX ? Stream.of(kind.getKey()) : names.stream();
+                })
+                .collect(Collectors.joining(","));
     }
 
     private static String describe(Gap gap) {

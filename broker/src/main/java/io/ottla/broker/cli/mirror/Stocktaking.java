@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -86,11 +87,30 @@ final class Stocktaking {
         List<Gap> gaps = unaccepted(stockIn(survey));
         if (!gaps.isEmpty()) {
             tell(survey, topics);
-            String names = gaps.stream().map(Gap::name).distinct().collect(Collectors.joining(","));
             throw new RefusedException("applications may need what is missing: "
-                    + Words.firstOf(gaps.getFirst().sentence(), gaps.size()) + ". " + state
+                    + gaps.getFirst().sentence()
+                    + (gaps.size() > 1 ? " (the first of " + Words.some(gaps.size(), "gap") + ")" : "") + ". " + state
                     + " Follow the advice above, and repeat the command. Or go on without it, by adding: --accept "
-                    + ShellWord.of(names));
+                    + ShellWord.of(StockLines.acceptance(gaps)));
+        }
+    }
+
+    /**
+     * Refuses if a partition has stopped, or has lost its topic at the source. A planned promotion could not end.
+     *
+     * @param survey has a fresh stock, so the source itself is within reach
+     */
+    void checkCopying(Survey survey, Set<String> topics) throws RefusedException {
+        Set<String> followed = Set.copyOf(stockIn(survey).topics());
+        for (PartitionReport report : survey.partitions().values()) {
+            String topic = report.partition().topic();
+            boolean isStopped = !report.stopped().isEmpty();
+            if (topics.contains(topic) && report.trouble().isPresent() && (isStopped || !followed.contains(topic))) {
+                say.accept("Delete the topic " + topic + " here, and it is copied anew if the source has it. "
+                        + Readiness.adviceToKeep(order.source(), topic));
+                throw new RefusedException(report.partition() + (isStopped ? " has " : " is not copied: ")
+                        + report.trouble().orElseThrow() + ". Nothing was changed. Follow the advice above");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.mirror.report.Concerned;
 import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.Stock;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class Findings {
     }
 
     void settingsArrived(String group, Collection<String> topics) {
-        configuredGroups.add(new Stock.Entry(group, List.copyOf(topics)));
+        configuredGroups.add(new Stock.Entry(group, Concerned.of(topics)));
     }
 
     void aclsArrived(int count) {
@@ -33,7 +34,7 @@ final class Findings {
     }
 
     void remark(Collection<String> topics, String sentence) {
-        remarks.add(new Stock.Entry(sentence, List.copyOf(topics)));
+        remarks.add(new Stock.Entry(sentence, Concerned.of(topics)));
     }
 
     /** Notes that a question has got no answer, but may get one later. The round then yields no stock. */

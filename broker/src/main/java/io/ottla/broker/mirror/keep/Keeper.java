@@ -225,6 +225,7 @@ public final class Keeper {
             hidden.findAll(round.choice, round.followedTopics());
             hidden.findChangelogs(groups.all());
             new LeftAccess(round, Optional.ofNullable(environment.users().get(name))).find(hidden.acls());
+            new LowerLimits(round).find();
         } catch (IOException e) {
             round.problem(e.getMessage());
             round.findings.doubt();

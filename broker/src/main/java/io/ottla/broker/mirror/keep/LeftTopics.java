@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.mirror.report.Concerned;
 import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.schemas.topic.SchemaTopic;
@@ -21,6 +22,9 @@ final class LeftTopics {
     private static final Pattern OF_STREAMS = Pattern.compile(
             ".+-(changelog|repartition|subscription-(registration|response)-topic|SUBSCRIPTION-[A-Z]+-\\d+-topic)");
 
+    /** Each gap repeats its advice, so that names no more topics than fit into this. */
+    private static final int NAMED_CHARACTERS_MAX = 2_000;
+
     private final Round round;
     private final SourceGroups groups;
     private final Map<String, Need> needs = new TreeMap<>();
@@ -41,16 +45,17 @@ final class LeftTopics {
                 .toList();
         findNeeds(left, deadLetterTopics);
         Predicate<String> isWanted = round.choice.wantedTopics();
-        String widening = new StartCommand(round.sourceName, round.choice)
-                .withTopics(left.stream()
-                        .filter(isWanted.negate().and(needs::containsKey))
-                        .toList());
+        // A start refuses a name that is taken here, and the operator may want to keep that topic.
+        List<String> free = left.stream()
+                .filter(name -> needs.containsKey(name) && !isWanted.test(name) && round.topic(name) == null)
+                .toList();
+        String widening = adviceToAdd(free);
         List<String> others = new ArrayList<>();
         for (String name : left) {
             if (isWanted.test(name)) {
                 noteChosen(name);
             } else if (needs.containsKey(name)) {
-                noteNeeded(name, widening);
+                noteNeeded(name, round.topic(name) == null ? widening : adviceToReplace(name));
             } else {
                 others.add(name);
             }
@@ -109,9 +114,11 @@ final class LeftTopics {
     }
 
     private void need(String topic, String reason, Collection<String> mirrors) {
-        needs.computeIfAbsent(topic, any -> new Need(reason, new TreeSet<>()))
-                .mirrors()
-                .addAll(mirrors);
+        Set<String> concerned = needs.computeIfAbsent(topic, any -> new Need(reason, new TreeSet<>()))
+                .mirrors();
+        mirrors.stream()
+                .takeWhile(any -> concerned.size() <= Concerned.NAMED_MAX)
+                .forEach(concerned::add);
     }
 
     private void noteChosen(String name) {
@@ -128,15 +135,24 @@ final class LeftTopics {
         }
     }
 
-    private void noteNeeded(String name, String widening) {
+    private void noteNeeded(String name, String advice) {
         Need need = needs.get(name);
         round.findings.lack(Gap.Kind.TOPIC.gap(
-                name,
-                need.mirrors(),
-                "the topic " + name + " is not copied, but " + need.reason(),
-                (round.topic(name) == null
-                                ? "Run: "
-                                : "Delete the topic of that name here, unless its records are needed. Then run: ")
-                        + widening));
+                name, need.mirrors(), "the topic " + name + " is not copied, but " + need.reason(), advice));
+    }
+
+    private String adviceToAdd(List<String> names) {
+        return names.stream().mapToInt(String::length).sum() > NAMED_CHARACTERS_MAX
+                ? "Repeat 'ottla mirror start' with all its options, and with a --topics that matches these too."
+                : "Run: " + startWith(names);
+    }
+
+    private String adviceToReplace(String name) {
+        return "Delete the topic of that name here, unless its records are needed. Then run: "
+                + startWith(List.of(name));
+    }
+
+    private String startWith(List<String> names) {
+        return new StartCommand(round.sourceName, round.choice).withTopics(names);
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * has arrived, or the operator accepts its name.
  *
  * @param name the id of its {@link Kind}, and for most kinds a colon and its subject. Several gaps may share a name
- * @param topics the mirrors whose promotion it concerns. The promotion of the whole source has to do with all gaps
+ * @param topics the {@link Concerned} mirrors. The promotion of the whole source has to do with all gaps
  * @param sentence says what is missing
  * @param advice says how to make it arrive
  */
@@ -41,7 +41,7 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         /** @param subject empty for a kind with only one gap. It is encoded, since a group's id may have commas */
         public Gap gap(String subject, Collection<String> topics, String sentence, String advice) {
             String name = subject.isEmpty() ? id() : id() + ":" + URLEncoder.encode(subject, StandardCharsets.UTF_8);
-            return new Gap(name, List.copyOf(topics), sentence, advice);
+            return new Gap(name, Concerned.of(topics), sentence, advice);
         }
 
         /** The kind in a gap's name. */

@@ -3,7 +3,6 @@ package io.ottla.broker.mirror.report;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -49,7 +48,7 @@ public record Stock(
 
     /** The part that concerns a promotion of only these topics. */
     public Stock about(Collection<String> some) {
-        Predicate<List<String>> concerns = own -> !Collections.disjoint(some, own);
+        Predicate<List<String>> concerns = own -> Concerned.isAnyOf(some, own);
         Predicate<Entry> isKept = entry -> concerns.test(entry.topics());
         return new Stock(
                 ageMs,

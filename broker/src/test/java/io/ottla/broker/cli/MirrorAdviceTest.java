@@ -1,0 +1,128 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.Await;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The steps before a promotion foresee what will stop it, and their advice can be followed. */
+@Tag("long")
+@Timeout(120)
+class MirrorAdviceTest {
+    private final MirrorSites sites = new MirrorSites();
+    private final MirrorSites.Site source = sites.source;
+    private final MirrorSites.Site mirror = sites.mirror;
+    private final Promotions promotions = new Promotions(sites);
+
+    @BeforeEach
+    void createInput() throws Exception {
+        source.create("in", Map.of());
+        source.commit("app", "in", new OffsetAndMetadata(0));
+    }
+
+    @AfterEach
+    void end() {
+        sites.close();
+    }
+
+    @Test
+    void theAdvisedStartLeavesOutTheSchemasThatWereImported() throws Exception {
+        source.create("_schemas", Map.of());
+        source.create("app-counts-changelog", Map.of());
+        mirror.create("_schemas", Map.of());
+        sites.succeed("start", "old", "--topics", "in");
+
+        promotions.follow(promotions.refuse("topic:app-counts-changelog", "--accept", "topic:_schemas"));
+
+        assertThat(promotions.succeed("--accept", "topic:_schemas")).contains("Promoted 2 topics");
+    }
+
+    @Test
+    void aStoppedPartitionIsRefusedBeforeProducersAreMoved() throws Exception {
+        sites.succeed("start", "old", "--topics", "in");
+        mirror.configure("in", "ottla.mirror.stopped", "0:diverged");
+        Await.until(() -> sites.succeed("status").contains("stopped as diverged"));
+
+        refuseEarlySteps("in-0 has stopped as diverged");
+    }
+
+    @Test
+    void aTopicThatTheSourceHasDeletedIsRefusedAndCanBeKeptAlone() throws Exception {
+        source.create("trial", Map.of());
+        sites.succeed("start", "old", "--topics", "in|trial");
+        source.admin.deleteTopics(List.of("trial")).all().get();
+        Await.until(() -> sites.succeed("status").contains("the source lacks the topic"));
+
+        promotions.follow(refuseEarlySteps("trial-0 is not copied: the source lacks the topic"));
+
+        assertThat(promotions.succeed()).contains("Promoted 1 topic: in.");
+    }
+
+    private CommandRun refuseEarlySteps(String cause) throws Exception {
+        CommandRun run = null;
+        for (String step : List.of("--dry-run", "--prepare")) {
+            run = sites.run("promote", "old", step);
+            assertThat(run.exitCode()).as(run.toString()).isEqualTo(1);
+            assertThat(run.err()).contains(cause, "Nothing was changed");
+        }
+        assertThat(mirror.config("in", "ottla.mirror.state")).isEqualTo("copying");
+        return run;
+    }
+
+    @Test
+    void theStockOfAGroupThatReadsManyTopicsGrowsOnlyWithTheirNumber() throws Exception {
+        List<String> names = IntStream.range(0, 300)
+                .mapToObj(number -> (number % 2 == 0 ? "even" : "odd") + ".events-of-the-tenant-" + number)
+                .toList();
+        source.admin
+                .createTopics(names.stream()
+                        .map(name -> new NewTopic(name, 1, (short) 1))
+                        .toList())
+                .all()
+                .get();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        names.forEach(name -> offsets.put(new TopicPartition(name, 0), new OffsetAndMetadata(0)));
+        source.admin.alterConsumerGroupOffsets("lake", offsets).all().get();
+        sites.succeed("start", "old", "--topics", "even.*");
+
+        CommandRun refusal = promotions.refuse("topic", "--topic", names.getFirst());
+
+        assertThat(refusal.out() + refusal.err()).hasSizeLessThan(5_000).contains("a --topics that matches these too");
+        assertThat(sites.succeed("status", "--json")).hasSizeLessThan(names.size() * 500);
+        sites.succeed("start", "old", "--topics", "even.*|odd.*");
+        assertThat(promotions.succeed()).contains("Promoted 300 topics");
+    }
+
+    @Test
+    void aPatternThatCannotBeStoredIsRefused() {
+        CommandRun run = sites.run("start", "old", "--topics", "in" + "|other".repeat(6_000));
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("at most 32,767 bytes");
+    }
+
+    @Test
+    void limitsOfTheBrokersThatAreLowerHereAreNoted() throws Exception {
+        Map<String, String> raised =
+                Map.of("transaction.max.timeout.ms", "3600000", "offsets.retention.minutes", "43200");
+        try (var old = new MirrorSites(raised, Map.of(), Map.of("offsets.retention.minutes", "43200"))) {
+            old.source.create("in", Map.of());
+            old.succeed("start", "old", "--topics", "in");
+
+            assertThat(old.succeed("promote", "old", "--dry-run"))
+                    .contains("Note: transaction.max.timeout.ms is 3600000 at the source, but 900000 here")
+                    .doesNotContain("offsets.retention.minutes");
+        }
+    }
+}
