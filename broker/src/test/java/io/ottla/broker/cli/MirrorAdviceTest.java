@@ -49,6 +49,21 @@ class MirrorAdviceTest {
     }
 
     @Test
+    void aStartThatMeetsTakenNamesOffersAPatternWithoutThem() throws Exception {
+        for (String topic : List.of("_schemas", "i.n")) {
+            source.create(topic, Map.of());
+            mirror.create(topic, Map.of());
+        }
+        source.create("i-n", Map.of());
+
+        String offer = sites.run("start", "old", "--topics", "_schemas|i.*").err();
+
+        assertThat(offer).contains("leave it out by: --topics '");
+        assertThat(sites.succeed("start", "old", "--topics", offer.split("'", -1)[1]))
+                .contains("2 matching topics with 2 partitions: i-n, in");
+    }
+
+    @Test
     void aStoppedPartitionIsRefusedBeforeProducersAreMoved() throws Exception {
         sites.succeed("start", "old", "--topics", "in");
         mirror.configure("in", "ottla.mirror.stopped", "0:diverged");

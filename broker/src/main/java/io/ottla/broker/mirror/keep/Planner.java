@@ -7,6 +7,7 @@ import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.text.ShellWord;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.CreateAclsRequest;
@@ -21,11 +22,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
 /** Tries a source with a user's choice, before anything is stored: the login, the rights, and the names of the topics. */
 public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
     /** A first copy, or a pause for repairs, may well take half an hour. */
     private static final long DELETE_RETENTION_MIN_MS = 3_600_000;
+
+    /** A refusal names no more topics whose names are taken here. */
+    private static final int CLASHES_MAX = 20;
 
     public MirrorPlan plan(MirrorPlan.Wish wish) {
         try {
@@ -42,6 +47,7 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
                         topics.put(topic.name(), (long) topic.partitions().size());
                         check(topic, round);
                     });
+            checkNames(round, wish.topics(), topics.keySet());
             return new MirrorPlan(
                     metadata.clusterId(),
                     topics,
@@ -76,10 +82,20 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
         }
     }
 
-    private static void check(MetadataResponse.MetadataResponseTopic topic, Round round) {
-        if (round.topic(topic.name()) != null && !round.mirrors.containsKey(topic.name())) {
-            round.problem(TopicCopies.describeClash(topic.name()));
+    private static void checkNames(Round round, String pattern, Set<String> topics) {
+        List<String> taken = topics.stream()
+                .filter(name -> round.topic(name) != null && !round.mirrors.containsKey(name))
+                .limit(CLASHES_MAX)
+                .toList();
+        if (!taken.isEmpty()) {
+            String narrower = "(?!(" + String.join("|", taken).replace(".", "[.]") + ")$)(" + pattern + ")";
+            round.problem(taken.stream().map(TopicCopies::describeClash).collect(Collectors.joining("; "))
+                    + ". Delete such a topic here, unless its records are needed. Or leave it out by: --topics "
+                    + ShellWord.of(narrower));
         }
+    }
+
+    private static void check(MetadataResponse.MetadataResponseTopic topic, Round round) {
         int needed = Operation.READ.bit() | Operation.DESCRIBE_CONFIGS.bit();
         int rights = topic.topicAuthorizedOperations();
         // Kafka before 2.3 does not tell.
