@@ -12,9 +12,9 @@ import java.util.TreeMap;
 
 /**
  * Controller command: replaces the whole configuration of each given resource. Keys that the request leaves out get
- * their defaults again, except those of a mirror. Clients from before KIP-339 use this command. Newer clients send {@link
- * IncrementalAlterConfigs}. The changes of one resource succeed or fail together. All successful changes become visible
- * at once.
+ * their defaults again, except those of a mirror and the note of {@link SchemasTopic}. Clients from before KIP-339 use
+ * this command. Newer clients send {@link IncrementalAlterConfigs}. The changes of one resource succeed or fail
+ * together. All successful changes become visible at once.
  *
  * @param configs the new values by resource and key; an empty value stands for the key's default
  * @param validateOnly checks the request and writes nothing
