@@ -66,6 +66,18 @@ class MirrorStockTest {
     }
 
     @Test
+    void aMisspeltGroupIsMissedUntilThePatternIsCorrected() throws Exception {
+        source.commit("billing", "in", new OffsetAndMetadata(2));
+        sites.succeed("start", "old", "--topics", "in", "--groups", "app|biling.*");
+
+        assertThat(promotions.refuse("unmatched-groups").out()).contains("'biling.*'", "billing");
+        sites.succeed("start", "old", "--topics", "in", "--groups", "app|billing.*");
+
+        promotions.succeed();
+        assertThat(mirror.committed("billing", "in").offset()).isEqualTo(2);
+    }
+
+    @Test
     void aGapStopsAllPlannedStepsUntilItIsAccepted() throws Exception {
         for (String topic : List.of("app-counts-changelog", "side", "unread")) {
             source.create(topic, Map.of());

@@ -1,7 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.report.Gap;
-import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -55,7 +54,7 @@ record HiddenNames(Round round, Reply<List<AclCreation>> acls) {
                     "",
                     mirrors,
                     "the source may hide groups, whose offsets are then not copied: the brokers' user lacks Describe on "
-                            + shown(hidden),
+                            + NameRange.shown(hidden),
                     "At the source, give the user Describe on these groups."
                             + " Or name the groups that it may see, by --groups of 'ottla mirror start'."));
         }
@@ -78,7 +77,7 @@ record HiddenNames(Round round, Reply<List<AclCreation>> acls) {
                     "",
                     List.of(),
                     "the source may hide topics, which are then not copied: the brokers' user lacks Describe on "
-                            + shown(hidden),
+                            + NameRange.shown(hidden),
                     "At the source, give the user Read and DescribeConfigs on these topics."
                             + " Or name the topics that it may see, by --topics of 'ottla mirror start'."));
         }
@@ -122,10 +121,5 @@ record HiddenNames(Round round, Reply<List<AclCreation>> acls) {
                 .map(topic -> topic.name())
                 .collect(Collectors.toSet());
         return ranges.stream().filter(range -> refused.contains(range.sample())).toList();
-    }
-
-    private static String shown(List<NameRange> ranges) {
-        return Names.shown(
-                ranges.stream().map(range -> "'" + range.shown() + "'").toList());
     }
 }

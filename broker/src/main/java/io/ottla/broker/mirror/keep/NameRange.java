@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.mirror.report.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -50,9 +51,18 @@ record NameRange(String text, boolean isPrefix) {
                 text, text.isEmpty() || !alternative.substring(plain.end()).matches("\\$?"));
     }
 
+    boolean holds(String name) {
+        return isPrefix ? name.startsWith(text) : name.equals(text);
+    }
+
     /** A name in this range. In a prefix, it is made up, so that only a right to the whole range covers it. */
     String sample() {
         return isPrefix ? text + "ottla-mirror-probe" : text;
+    }
+
+    static String shown(List<NameRange> ranges) {
+        return Names.shown(
+                ranges.stream().map(range -> "'" + range.shown() + "'").toList());
     }
 
     /** As a pattern would write it. */

@@ -44,6 +44,7 @@ final class SourceGroups {
     private final Map<Uuid, String> names = new HashMap<>();
     private final List<Group> found = new ArrayList<>();
     private final Set<String> unwanted = new TreeSet<>();
+    private final Set<String> wantedIds = new HashSet<>();
 
     /**
      * A group that the user has chosen.
@@ -104,8 +105,23 @@ final class SourceGroups {
                     round.followedTopics(),
                     "these groups of the source do not match --groups, and stay there: "
                             + Names.shown(groups.unwanted));
+            groups.checkSpelling();
         }
         return groups;
+    }
+
+    /** A part of the pattern that matches no group may have been meant for one that stays behind. */
+    private void checkSpelling() {
+        List<NameRange> unmatched = NameRange.of(round.choice.groups()).stream()
+                .filter(range -> !range.text().isEmpty() && wantedIds.stream().noneMatch(range::holds))
+                .toList();
+        if (!unmatched.isEmpty()) {
+            round.findings.lack(Gap.Kind.UNMATCHED_GROUPS.gap(
+                    "",
+                    round.followedTopics(),
+                    "--groups names " + NameRange.shown(unmatched) + ", but the source has no such group",
+                    "If that is misspelt, repeat 'ottla mirror start' with all its options and the right name."));
+        }
     }
 
     List<Group> all() {
@@ -146,6 +162,7 @@ final class SourceGroups {
                 .collect(Collectors.partitioningBy(group -> isWanted.test(group.id())));
         byChoice.get(false).forEach(group -> unwanted.add(group.id()));
         List<Groups.Listed> listed = byChoice.get(true);
+        listed.forEach(group -> wantedIds.add(group.id()));
         Map<String, Reply<List<GroupOffsets.Row>>> rows = new HashMap<>();
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST_MAX, listed)) {
             List<String> shares = some.stream()

@@ -28,6 +28,7 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         HIDDEN_CHANGELOGS,
         GROUP,
         HIDDEN_GROUPS,
+        UNMATCHED_GROUPS,
         SETTING,
         TOPIC_SETTINGS,
         GROUP_SETTINGS,
@@ -55,7 +56,7 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         boolean isFault() {
             return switch (this) {
                 case GROUP, HIDDEN_GROUPS, SETTING, TOPIC_SETTINGS, GROUP_SETTINGS -> true;
-                case TOPIC, HIDDEN_TOPICS, HIDDEN_CHANGELOGS, ACLS, USER -> false;
+                case TOPIC, HIDDEN_TOPICS, HIDDEN_CHANGELOGS, UNMATCHED_GROUPS, ACLS, USER -> false;
             };
         }
     }
