@@ -167,7 +167,9 @@ final class Crowds {
     /** Starts node 2 after some records that it has missed. */
     private static Optional<Duration> timeToRejoin(ThreeNodes nodes) throws InterruptedException {
         nodes.numbers().tryToWrite();
-        nodes.start(2);
+        // A start would also greet node 1, which may have no place for that.
+        nodes.launch(2);
+        nodes.node(2).awaitReady();
         return nodes.patience().time(nodes::areInSync);
     }
 }
