@@ -5,8 +5,12 @@ import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
-import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps the parsed schemas that were asked for last, up to a number of bytes. The newest one stays even if it is larger.
@@ -38,19 +42,39 @@ final class Shelf {
         }
     }
 
-    /** Keeps a slot's schema from the collector. */
-    private record Kept(Slot slot, ParsedSchema schema) {}
+    /**
+     * Keeps a slot's schema from the collector.
+     *
+     * @param lastUse its key in {@link #byUse}
+     */
+    private record Kept(Job job, Slot slot, ParsedSchema schema, AtomicLong lastUse) {}
 
     private final long bytesMax;
-    private final LinkedHashMap<Job, Kept> slots = new LinkedHashMap<>(16, 0.75f, true);
-    private long bytes;
+    private final Map<Job, Kept> slots = new ConcurrentHashMap<>();
+    private final NavigableMap<Long, Kept> byUse = new ConcurrentSkipListMap<>();
+    private final AtomicLong uses = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
 
     Shelf(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    synchronized Optional<Slot> find(Job job) {
-        return Optional.ofNullable(slots.get(job)).map(Kept::slot);
+    Optional<Slot> find(Job job) {
+        Kept kept = slots.get(job);
+        if (kept == null) {
+            return Optional.empty();
+        }
+        // Only the thread that takes the entry out puts it back. An eviction may have taken it first.
+        if (byUse.remove(kept.lastUse().get()) != null) {
+            enqueue(kept);
+        }
+        return Optional.of(kept.slot());
+    }
+
+    private void enqueue(Kept kept) {
+        long use = uses.incrementAndGet();
+        kept.lastUse().set(use);
+        byUse.put(use, kept);
     }
 
     /**
@@ -73,19 +97,26 @@ final class Shelf {
         return put(job, schema, new Slot(schema, footprint.bytes()));
     }
 
-    private synchronized Slot put(Job job, ParsedSchema schema, Slot slot) {
+    private Slot put(Job job, ParsedSchema schema, Slot slot) {
         makeRoom(slot.bytes);
-        Kept ofOtherThread = slots.putIfAbsent(job, new Kept(slot, schema));
+        Kept kept = new Kept(job, slot, schema, new AtomicLong());
+        Kept ofOtherThread = slots.putIfAbsent(job, kept);
         if (ofOtherThread != null) {
             return ofOtherThread.slot();
         }
-        bytes += slot.bytes;
+        bytes.addAndGet(slot.bytes);
+        enqueue(kept);
         return slot;
     }
 
-    private synchronized void makeRoom(long needed) {
-        while (bytes + needed > bytesMax && !slots.isEmpty()) {
-            bytes -= slots.pollFirstEntry().getValue().slot().bytes;
+    private void makeRoom(long needed) {
+        while (bytes.get() + needed > bytesMax) {
+            Map.Entry<Long, Kept> oldest = byUse.pollFirstEntry();
+            if (oldest == null) {
+                return;
+            }
+            slots.remove(oldest.getValue().job());
+            bytes.addAndGet(-oldest.getValue().slot().bytes);
         }
     }
 }
