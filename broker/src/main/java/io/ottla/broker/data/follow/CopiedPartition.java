@@ -21,7 +21,7 @@ final class CopiedPartition {
     private long leaderLogStart;
     private int copiedBytes;
     /** The reason why the rest of the last answer could not be appended. */
-    private Optional<String> fault = Optional.empty();
+    private Optional<Fault> fault = Optional.empty();
 
     private int failures;
     private boolean hasTriedToSkip;
@@ -36,6 +36,11 @@ final class CopiedPartition {
 
     GapPermit permit() {
         return permit;
+    }
+
+    /** The position in the last request. */
+    FetchPosition asked() {
+        return asked;
     }
 
     /** The leader epoch in the last request. */
@@ -75,13 +80,13 @@ final class CopiedPartition {
      *
      * @return the reason why some batches are not in the log; empty if all are in it
      */
-    Optional<String> settle() {
+    Optional<Fault> settle() {
         partition.followedTo(leaderHighWatermark);
         if (leaderLogStart > partition.log().logStartOffset()) {
             partition.log().advanceLogStartOffset(Math.min(leaderLogStart, partition.highWatermark()));
         }
         boolean written = partition.log().logEndOffset() >= expectedEnd;
-        return written ? fault : Optional.of("the disk has no room for its records");
+        return written ? fault : Optional.of(Fault.Plain.NOT_WRITTEN);
     }
 
     void copied(int bytes) {
@@ -103,11 +108,12 @@ final class CopiedPartition {
         return partition.log().logEndOffset() < leaderHighWatermark;
     }
 
-    /** True at the first call only. */
-    boolean isFirstTryToSkip() {
-        boolean isFirst = !hasTriedToSkip;
+    boolean hasTriedToSkip() {
+        return hasTriedToSkip;
+    }
+
+    void triedToSkip() {
         hasTriedToSkip = true;
-        return isFirst;
     }
 
     void succeeded() {

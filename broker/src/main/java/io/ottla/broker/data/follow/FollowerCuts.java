@@ -21,11 +21,11 @@ import java.util.Set;
  * a shard.
  */
 final class FollowerCuts {
-    private static final Optional<String> DONE = Optional.empty();
-    private static final Optional<String> OUTDATED = Optional.of("its log or its leader changed during a truncation");
-    private static final Optional<String> LOG_FAILED = Optional.of("its log could not be truncated");
-    private static final Optional<String> NO_ROOM = Optional.of("this broker's data folder has too little room");
-    private static final Optional<String> NO_FILES = Optional.of("this broker has too many open files");
+    private static final Optional<Fault> DONE = Optional.empty();
+    private static final Optional<Fault> OUTDATED = Optional.of(Fault.Plain.CUT_OUTDATED);
+    private static final Optional<Fault> LOG_FAILED = Optional.of(Fault.Plain.CUT_FAILED);
+    private static final Optional<Fault> NO_ROOM = Optional.of(Fault.Plain.NO_ROOM);
+    private static final Optional<Fault> NO_FILES = Optional.of(Fault.Plain.NO_FILES);
 
     private final PartitionTable table;
     private final RecoveryPoints points;
@@ -36,7 +36,7 @@ final class FollowerCuts {
     @FunctionalInterface
     interface Ended {
         /** @param fault why the log was not cut; empty if it was */
-        void ended(Optional<String> fault);
+        void ended(Optional<Fault> fault);
     }
 
     FollowerCuts(PartitionTable table, RecoveryPoints points, KeptRecords kept) {
@@ -102,12 +102,12 @@ final class FollowerCuts {
                         }));
     }
 
-    private Optional<String> faultOf(Partition partition, Throwable failure, ShardTurn turn) {
+    private Optional<Fault> faultOf(Partition partition, Throwable failure, ShardTurn turn) {
         // The folder of a deleted topic may be gone before the shard hears of it.
         if (!(failure instanceof Shortage) && !(failure.getCause() instanceof NoSuchFileException)) {
             table.failures().failed(partition, failure, turn);
         }
-        return Optional.of("the records to cut off cannot be kept: " + failure.getMessage());
+        return Optional.of(new Fault.NotKept(failure));
     }
 
     private void finish(Partition partition, CutTask task, ShardTurn turn) {
@@ -122,9 +122,7 @@ final class FollowerCuts {
     void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         PartitionLog log = partition.log();
         if (isAvailable(partition)
-                && CutTask.lackOfRoom(table.environment().disk(), log.folder())
-                        .filter(Shortage.class::isInstance)
-                        .isPresent()) {
+                && !FollowerRoom.admitsRestart(partition, table.environment().disk())) {
             change(partition, turn, () -> log.advanceLogStartOffset(log.highWatermark()), fault -> then.ended(NO_ROOM));
         } else {
             change(partition, turn, work, then);

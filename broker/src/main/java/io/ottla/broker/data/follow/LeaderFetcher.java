@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies partitions from one other broker, which leads them. Owned by a shard, and copies only this shard's partitions.
- * Has one request in flight at a time.
+ * Has one request in flight at a time ({@link RequestCycle}), and takes the steps that {@link AnswerTable} chooses.
  */
 final class LeaderFetcher {
     /** The number of failures in a row after which a warning is logged. Fewer are normal while leaders change. */
@@ -34,12 +34,8 @@ final class LeaderFetcher {
     private static final int SLOW_DISK_PAUSE_MS = 100;
     private static final int WRITE_PAUSE_MS = 10;
 
-    /** A stale log may wait long for its turn, and each try fetches records in vain. */
-    private static final int STALE_PAUSE_MAX_MS = 10_000;
-
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
-    private static final Optional<String> LOG_FAILED = Optional.of("its log failed");
-    private static final Optional<String> DISK_REFUSED = Optional.of("the disk refused its records");
+    private static final Optional<Fault> LOG_FAILED = Optional.of(Fault.Plain.LOG_FAILED);
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
 
     private final int leader;
@@ -49,6 +45,7 @@ final class LeaderFetcher {
     private final LogRepair repair;
     private final LeaderSession session;
     private final CopyThrottle throttle;
+    private final RequestCycle request = new RequestCycle();
 
     private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
     /** The partitions without errors in the last answer, until their records are written. */
@@ -57,22 +54,7 @@ final class LeaderFetcher {
     /** The tasks that wait for the end of the open request. */
     private final Queue<Runnable> afterAnswer = new ArrayDeque<>();
 
-    /** True if the last answer had records. */
-    private boolean hasRecords;
-
-    /**
-     * True if the memory of the last answer must not be freed. A partition that is no longer copied may still have to
-     * write records from it.
-     */
-    private boolean isAnswerKept;
-
-    private boolean isWaiting;
-    /** The time of day at which the last request was sent. */
-    private long sentMs;
-    /** True if the leader was asked to answer the open request without waiting for records. */
-    private boolean isHurried;
-
-    private boolean isPaused;
+    /** True while the timer of {@link #lookForFlush} runs. A request may be in flight meanwhile. */
     private boolean looksForFlush;
 
     LeaderFetcher(
@@ -93,7 +75,7 @@ final class LeaderFetcher {
 
     /** Begins to copy a partition, or to copy it in a new leader epoch. */
     void add(Partition partition, ShardTurn turn) {
-        if (copied.isEmpty() && !isWaiting) {
+        if (copied.isEmpty() && !request.isInFlight()) {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             session.restart();
         }
@@ -135,7 +117,7 @@ final class LeaderFetcher {
 
     /** Runs {@code task} when the request that is open now has ended. */
     void afterOpenRequest(Runnable task) {
-        if (isWaiting) {
+        if (request.isInFlight()) {
             afterAnswer.add(task);
         } else {
             task.run();
@@ -167,18 +149,22 @@ final class LeaderFetcher {
         }
         answered.forEach(one -> settle(one, turn));
         answered.clear();
-        if (isWaiting) {
-            hurry();
-        } else if (!isPaused && !session.isEmpty()) {
-            isWaiting = true;
-            sentMs = turn.nowMs();
-            if (hasRecords && !isAnswerKept) {
-                leaders.freeRecords(leader);
-            }
-            hasRecords = false;
-            isAnswerKept = false;
-            leaders.fetch(leader, session.next(), this::answered);
+        switch (request.state()) {
+            case READY -> send(turn);
+            case OPEN -> hurry();
+            case HURRIED, PAUSED -> {}
         }
+    }
+
+    private void send(ShardTurn turn) {
+        if (session.isEmpty()) {
+            return;
+        }
+        if (request.freesRecords()) {
+            leaders.freeRecords(leader);
+        }
+        request.sent(turn.nowMs());
+        leaders.fetch(leader, session.next(), this::answered);
     }
 
     /**
@@ -186,8 +172,8 @@ final class LeaderFetcher {
      * waiting for this follower.
      */
     private void hurry() {
-        if (!isHurried && session.hasNews()) {
-            isHurried = true;
+        if (session.hasNews()) {
+            request.hurried();
             leaders.endWait(leader);
         }
     }
@@ -195,7 +181,9 @@ final class LeaderFetcher {
     /** Tells if a partition is no longer copied. If it still has records to write, the answer's memory is kept. */
     private boolean noteIfOver(CopiedPartition one) {
         boolean isOver = !isCurrent(one);
-        isAnswerKept |= isOver && one.partition().log().writes().borrowsBuffers();
+        if (isOver && one.partition().log().writes().borrowsBuffers()) {
+            request.keepRecords();
+        }
         return isOver;
     }
 
@@ -234,7 +222,7 @@ final class LeaderFetcher {
             return;
         }
         long startOffset = one.partition().log().logStartOffset();
-        Optional<String> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
+        Optional<Fault> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
         if (one.partition().log().logStartOffset() > startOffset) {
             deleteBeforeStart(one, turn);
         }
@@ -281,8 +269,7 @@ final class LeaderFetcher {
     }
 
     private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
-        isWaiting = false;
-        isHurried = false;
+        request.ended();
         try {
             take(outcome, turn);
         } catch (RuntimeException unforeseen) {
@@ -322,9 +309,9 @@ final class LeaderFetcher {
     }
 
     private void pause(long pauseMs, ShardTurn turn) {
-        isPaused = true;
+        request.paused();
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
-            isPaused = false;
+            request.resumed();
             turn.atEndOfBurst(this::goOn);
         });
     }
@@ -343,27 +330,14 @@ final class LeaderFetcher {
             session.include(one);
             return;
         }
-        ErrorCode error = ErrorCode.forCode(data.errorCode());
-        if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-            session.exclude(one.partition().id());
-            repair.offsetOutOfRange(one, turn, fault -> repaired(one, fault, turn));
-        } else if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE) {
-            session.exclude(one.partition().id());
-            repair.skipUploaded(one, turn, fault -> repaired(one, fault, turn));
-        } else if (error != ErrorCode.NONE) {
-            retryLater(one, error.toString(), turn);
-        } else if (data.divergingEpoch().epoch() >= 0) {
-            session.exclude(one.partition().id());
-            repair.diverged(one, data.divergingEpoch(), turn, fault -> repaired(one, fault, turn));
-        } else if (LogRepair.endsUnconfirmedAt(one, data.logStartOffset())) {
-            session.exclude(one.partition().id());
-            repair.dropAll(one, turn, fault -> repaired(one, fault, turn));
-        } else if (repair.triesToSkip(one)) {
-            session.exclude(one.partition().id());
-            // After a fault, the follower copies the records instead.
-            repair.skipUploaded(one, turn, fault -> repaired(one, Optional.empty(), turn));
-        } else {
-            append(one, data, turn);
+        Step step = AnswerTable.stepFor(data, one.asked(), one.partition().log().highWatermark(), repair.maySkip(one));
+        switch (step) {
+            case Step.Append append -> append(one, data, turn);
+            case Step.Wait wait -> retryLater(one, wait.fault(), turn);
+            case Step.Repair change -> {
+                session.exclude(one.partition().id());
+                repair.apply(change, one, turn, fault -> repaired(one, fault, turn));
+            }
         }
     }
 
@@ -371,14 +345,16 @@ final class LeaderFetcher {
         Partition partition = one.partition();
         ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
         int copiedBytes = records.remaining();
-        hasRecords |= copiedBytes > 0;
-        BooleanSupplier mayPassGap = repair.gaps().answered(one, data.highWatermark(), sentMs, turn);
+        if (copiedBytes > 0) {
+            request.gotRecords();
+        }
+        BooleanSupplier mayPassGap = repair.gaps().answered(one, data.highWatermark(), request.sentMs(), turn);
         LogCopier.Staged batches = table.failures()
                 .guarded(
                         partition,
                         turn,
                         () -> LogCopier.stage(partition, records, one.askedEpoch(), mayPassGap, turn.nowMs()),
-                        () -> new LogCopier.Staged(partition.log().logEndOffset(), DISK_REFUSED));
+                        () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
         one.staged(batches, data.highWatermark(), data.logStartOffset());
         one.copied(copiedBytes);
         if (isCurrent(one)) {
@@ -388,11 +364,11 @@ final class LeaderFetcher {
             table.touch(partition, turn);
             answered.add(one);
         } else {
-            isAnswerKept = true;
+            request.keepRecords();
         }
     }
 
-    private void repaired(CopiedPartition one, Optional<String> fault, ShardTurn turn) {
+    private void repaired(CopiedPartition one, Optional<Fault> fault, ShardTurn turn) {
         if (!isCurrent(one)) {
             return;
         }
@@ -405,14 +381,13 @@ final class LeaderFetcher {
     }
 
     /** Leaves a partition out of the requests for a while, so that it does not hold up the others. */
-    private void retryLater(CopiedPartition one, String why, ShardTurn turn) {
+    private void retryLater(CopiedPartition one, Fault fault, ShardTurn turn) {
         if (one.failed() == FAILURES_TO_TELL) {
-            LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, why);
+            LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, fault.why());
         }
         leaders.lookAgain(leader);
         session.exclude(one.partition().id());
-        int longestMs = why.equals(LogCopier.AT_GAP) ? STALE_PAUSE_MAX_MS : settings.backoffMs();
-        turn.timers().at(turn.nowMs() + one.pauseMs(longestMs), nowMs -> {
+        turn.timers().at(turn.nowMs() + one.pauseMs(fault.longestPauseMs(settings)), nowMs -> {
             if (isCurrent(one)) {
                 begin(one, turn);
             }

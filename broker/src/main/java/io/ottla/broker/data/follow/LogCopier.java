@@ -1,6 +1,5 @@
 package io.ottla.broker.data.follow;
 
-import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.PartitionLog;
@@ -16,8 +15,6 @@ import java.util.function.BooleanSupplier;
 
 /** Appends a leader's batches to a follower's log. Used on the shard that owns the partition. */
 final class LogCopier {
-    static final String AT_GAP = "the leader may have removed tombstones that it lacks, so it waits to be copied anew";
-
     private LogCopier() {}
 
     /**
@@ -26,7 +23,11 @@ final class LogCopier {
      * @param endOffset the log's end offset once the staged batches are written
      * @param fault why the next batch could not be staged; empty if none was refused
      */
-    record Staged(long endOffset, Optional<String> fault) {}
+    record Staged(long endOffset, Optional<Fault> fault) {
+        static Staged until(long endOffset, Fault fault) {
+            return new Staged(endOffset, Optional.of(fault));
+        }
+    }
 
     /**
      * Stages the batches that a leader sent: checks them, and leaves writing them to {@link PartitionLog#write}.
@@ -44,19 +45,19 @@ final class LogCopier {
         try {
             while (batches.advance()) {
                 RecordBatch batch = LegacyBatch.upgraded(batches.batch());
-                Optional<String> fault =
-                        faultOf(batch, leaderEpoch).or(() -> disorderOf(batch, log, records, batches.remaining()));
-                if (fault.isPresent()) {
-                    return new Staged(
-                            end, Optional.of("the batch at offset " + batch.baseOffset() + " " + fault.get()));
+                Optional<String> flaw =
+                        flawOf(batch, leaderEpoch).or(() -> disorderOf(batch, log, records, batches.remaining()));
+                if (flaw.isPresent()) {
+                    return Staged.until(
+                            end, new Fault.BadBatch("the batch at offset " + batch.baseOffset() + " " + flaw.get()));
                 }
                 // The first batch may begin before the offset that was asked for.
                 if (batch.nextOffset() > end) {
                     if (batch.nextOffset() - end > batch.recordCount() && !mayPassGap.getAsBoolean()) {
-                        return new Staged(end, Optional.of(AT_GAP));
+                        return Staged.until(end, new Fault.AtGap());
                     }
-                    if (!hasRoom(partition, batch, nowMs)) {
-                        return new Staged(end, Optional.of("this broker's data folder has too little room"));
+                    if (!FollowerRoom.admits(partition, batch, nowMs)) {
+                        return Staged.until(end, Fault.Plain.NO_ROOM);
                     }
                     if (batch.baseOffset() < end && log.logStartOffset() == end) {
                         // This log is empty, and the leader's log begins within this batch. A log has whole batches
@@ -66,18 +67,18 @@ final class LogCopier {
                     long next = batch.nextOffset();
                     if (log.stage(batch.bytes(), AppendOrigin.REPLICATION, leaderEpoch, nowMs)
                             instanceof StageResult.Rejected rejected) {
-                        return new Staged(end, Optional.of(rejected.message()));
+                        return Staged.until(end, new Fault.BadBatch(rejected.message()));
                     }
                     end = next;
                 }
             }
         } catch (MalformedMessage malformed) {
-            return new Staged(end, Optional.of(malformed.getMessage()));
+            return Staged.until(end, new Fault.BadBatch(malformed.getMessage()));
         }
         return new Staged(end, Optional.empty());
     }
 
-    private static Optional<String> faultOf(RecordBatch batch, int leaderEpoch) {
+    private static Optional<String> flawOf(RecordBatch batch, int leaderEpoch) {
         if (!batch.isCrcValid()) {
             return Optional.of("is damaged: its CRC is wrong");
         }
@@ -108,15 +109,5 @@ final class LogCopier {
                 && epoch != RecordBatch.NO_LEADER_EPOCH
                 && LeaderEpochCache.standsOut(before, epoch, next.partitionLeaderEpoch());
         return standsOut ? Optional.of("is damaged: its leader epoch " + epoch + " is out of order") : Optional.empty();
-    }
-
-    /**
-     * Tells if the disk has room for a batch. On a leader, the records of coordinators, including transaction markers,
-     * may use most of the reserve. A follower must do the same, or these records may never be committed.
-     */
-    private static boolean hasRoom(Partition partition, RecordBatch batch, long nowMs) {
-        boolean isOfCoordinator =
-                batch.isControl() || InternalTopics.contains(partition.name().topic());
-        return partition.admits(batch.sizeInBytes(), isOfCoordinator, nowMs);
     }
 }

@@ -9,7 +9,6 @@ import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
-import io.ottla.wire.message.FetchResponse;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -50,13 +49,30 @@ final class LogRepair {
         return cuts.isBusy(partition);
     }
 
-    /**
-     * Removes records that the leader does not have.
-     *
-     * @param theirEnd an epoch, and the offset at which that epoch ends in the leader's log. Beyond this point, the two
-     *     logs differ
-     */
-    void diverged(CopiedPartition one, FetchResponse.EpochEndOffset theirEnd, ShardTurn turn, Ended then) {
+    /** True for a new replica that may skip records which the leader could send, until it has tried that. */
+    boolean maySkip(CopiedPartition one) {
+        return remote.isPresent()
+                && !one.hasTriedToSkip()
+                && !one.partition().leadership().inSync()
+                && remote.get().skipsAllUploads(one.partition());
+    }
+
+    /** Changes a log as {@code step} says. */
+    void apply(Step.Repair step, CopiedPartition one, ShardTurn turn, Ended then) {
+        switch (step) {
+            case Step.Cut cut -> diverged(one, cut, turn, then);
+            case Step.Restart restart -> dropAll(one, turn, then);
+            case Step.FindRange find -> offsetOutOfRange(one, turn, then);
+            case Step.Skip skip -> skipUploaded(one, turn, then);
+            case Step.TrySkip skip -> {
+                one.triedToSkip();
+                skipUploaded(one, turn, fault -> then.ended(Optional.empty()));
+            }
+        }
+    }
+
+    /** Removes records that the leader does not have. Beyond {@code theirEnd}, the two logs differ. */
+    private void diverged(CopiedPartition one, Step.Cut theirEnd, ShardTurn turn, Ended then) {
         EpochEndOffset own = one.partition().log().endOffsetForEpoch(theirEnd.epoch());
         long end = own.isDefined() ? Math.min(own.endOffset(), theirEnd.endOffset()) : theirEnd.endOffset();
         cutAt(one, end, turn, then);
@@ -67,13 +83,12 @@ final class LogRepair {
      * of its records and continues at that beginning. If the leader's log ends earlier, this log is cut off there.
      * If it even ends before this log begins, all of it is copied.
      */
-    void offsetOutOfRange(CopiedPartition one, ShardTurn turn, Ended then) {
+    private void offsetOutOfRange(CopiedPartition one, ShardTurn turn, Ended then) {
         Partition partition = one.partition();
         ask(one, Leaders.End.EARLIEST, then, start -> {
             if (start > partition.log().logEndOffset()) {
                 cuts.restart(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
             } else {
-
                 ask(
                         one,
                         Leaders.End.LATEST,
@@ -83,43 +98,23 @@ final class LogRepair {
         });
     }
 
-    /**
-     * True if a log ends at the leader's start, with records that the leader may never have had. The leader has
-     * forgotten the epochs that would tell, and a transaction among the records would stay open for ever.
-     */
-    static boolean endsUnconfirmedAt(CopiedPartition one, long leaderStartOffset) {
-        PartitionLog log = one.partition().log();
-        return log.logEndOffset() == leaderStartOffset
-                && log.highWatermark() < leaderStartOffset
-                && log.epochs().latest().orElse(-1) < one.askedEpoch();
-    }
-
     /** Drops the log's records, and continues at its end. */
-    void dropAll(CopiedPartition one, ShardTurn turn, Ended then) {
+    private void dropAll(CopiedPartition one, ShardTurn turn, Ended then) {
         PartitionLog log = one.partition().log();
         cuts.restart(one.partition(), turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
     }
 
-    /** True once for a new replica that may skip records which the leader could send. */
-    boolean triesToSkip(CopiedPartition one) {
-        return remote.isPresent()
-                && !one.partition().leadership().inSync()
-                && remote.get().skipsAllUploads(one.partition())
-                && one.isFirstTryToSkip();
-    }
-
     /** Drops the log's records, and continues after a segment in tiered storage. */
-    void skipUploaded(CopiedPartition one, ShardTurn turn, Ended then) {
+    private void skipUploaded(CopiedPartition one, ShardTurn turn, Ended then) {
         if (remote.isEmpty() || !one.partition().settings().isTiered()) {
-            then.ended(Optional.of(
-                    "its records are in tiered storage, but this broker does not know the topic as tiered"));
+            then.ended(Optional.of(Fault.Plain.NOT_TIERED));
             return;
         }
         remote.get()
                 .findPast(
                         one.partition(),
                         past -> continueAfter(one, past, turn, then),
-                        why -> then.ended(Optional.of(why)));
+                        why -> then.ended(Optional.of(new Fault.SearchFailed(why))));
     }
 
     private void continueAfter(CopiedPartition one, LogPast past, ShardTurn turn, Ended then) {
@@ -127,9 +122,9 @@ final class LogRepair {
         if (!one.isWhereItAsked()
                 || !partition.settings().isTiered()
                 || partition.log().isBusy()) {
-            then.ended(Optional.of("its log changed during the search in tiered storage"));
-        } else if (!partition.admits(past.sizeBytes(), false, turn.nowMs())) {
-            then.ended(Optional.of("this broker's data folder has too little room"));
+            then.ended(Optional.of(Fault.Plain.SEARCH_OUTDATED));
+        } else if (!FollowerRoom.admits(partition, past, turn.nowMs())) {
+            then.ended(Optional.of(Fault.Plain.NO_ROOM));
         } else {
             LOG.info(
                     "{} continues at offset {}. The earlier records are in tiered storage",
@@ -154,7 +149,7 @@ final class LogRepair {
             if (outcome instanceof Outcome.Answered<Long> answer && one.isWhereItAsked()) {
                 withOffset.accept(answer.response());
             } else {
-                then.ended(Optional.of("the leader did not tell where its log begins"));
+                then.ended(Optional.of(Fault.Plain.NO_OFFSET));
             }
         });
     }
@@ -175,8 +170,7 @@ final class LogRepair {
                 one.partition(),
                 turn,
                 forgetEpoch,
-                fault -> then.ended(
-                        one.isWhereItAsked() ? Optional.of("the leader refuses the end of its log") : fault));
+                fault -> then.ended(one.isWhereItAsked() ? Optional.of(Fault.Plain.END_REFUSED) : fault));
     }
 
     private static void restartAt(Partition partition, long offset, long nowMs) {

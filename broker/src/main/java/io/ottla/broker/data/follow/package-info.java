@@ -8,12 +8,18 @@
  *                                                            LeaderConnections ──► leader
  *                                                               │ FetchResponse
  *                                                               ▼
- *                                                            LogCopier: append; LogRepair: cut off the rest
+ *                                                            AnswerTable, for each partition
+ *                                                               │ Step
+ *                                                               ▼
+ *                                                            LogCopier: append; LogRepair: cut, restart or skip
  * </pre>
  *
  * <p>Each {@link io.ottla.broker.shard.Shard} copies its own partitions. It appends all batches of an answer before it
  * sends the next request, because that request tells the leader that this broker has the batches. {@code FollowerCuts}
  * keeps the records that are cut off, if they may be committed.
+ *
+ * <p>A new answer of a leader is a row in {@code AnswerTable}, and one in its test. A step that fails ends in a
+ * {@code Fault}, and the partition sits out that fault's pause.
  *
  * <p>A compacted log stops at a gap that may have held a tombstone or a marker ({@code GapPermit}). It is then stale, and
  * {@code data.repair} copies it anew.

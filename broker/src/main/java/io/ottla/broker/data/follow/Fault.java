@@ -1,0 +1,78 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.wire.api.ErrorCode;
+
+/** The reason why a follower cannot copy a partition now. It tries again after a pause. */
+sealed interface Fault {
+    /** The reason as a clause for the broker's log. */
+    String why();
+
+    /** The limit of the pause, which doubles with each failure in a row. */
+    default int longestPauseMs(FollowSettings settings) {
+        return settings.backoffMs();
+    }
+
+    /** The leader has answered with an error. */
+    record Refused(ErrorCode error) implements Fault {
+        @Override
+        public String why() {
+            return error.toString();
+        }
+    }
+
+    /** A batch of the leader is damaged, or does not fit this log. */
+    record BadBatch(String why) implements Fault {}
+
+    /** The search in tiered storage has found no place to continue at. */
+    record SearchFailed(String why) implements Fault {}
+
+    /** The records that a cut would remove could not be saved. */
+    record NotKept(Throwable failure) implements Fault {
+        @Override
+        public String why() {
+            return "the records to cut off cannot be kept: " + failure.getMessage();
+        }
+    }
+
+    /** The log is stale: it has stopped at a gap in the leader's log. */
+    record AtGap() implements Fault {
+        /** A stale log may wait long for its turn, and each try fetches records in vain. */
+        private static final int LONGEST_PAUSE_MS = 10_000;
+
+        @Override
+        public String why() {
+            return "the leader may have removed tombstones that it lacks, so it waits to be copied anew";
+        }
+
+        @Override
+        public int longestPauseMs(FollowSettings settings) {
+            return LONGEST_PAUSE_MS;
+        }
+    }
+
+    /** The faults that have no details. */
+    enum Plain implements Fault {
+        NO_ROOM("this broker's data folder has too little room"),
+        NO_FILES("this broker has too many open files"),
+        NOT_WRITTEN("the disk has no room for its records"),
+        DISK_REFUSED("the disk refused its records"),
+        LOG_FAILED("its log failed"),
+        CUT_FAILED("its log could not be truncated"),
+        CUT_OUTDATED("its log or its leader changed during a truncation"),
+        SEARCH_OUTDATED("its log changed during the search in tiered storage"),
+        NOT_TIERED("its records are in tiered storage, but this broker does not know the topic as tiered"),
+        NO_OFFSET("the leader did not tell where its log begins"),
+        END_REFUSED("the leader refuses the end of its log");
+
+        private final String why;
+
+        Plain(String why) {
+            this.why = why;
+        }
+
+        @Override
+        public String why() {
+            return why;
+        }
+    }
+}
