@@ -35,11 +35,14 @@ final class ShardRepairs implements PartitionWatcher {
     }
 
     void start(ShardTurn turn) {
-        onNoRoom = partition -> watch(partition, turn).refusedRecords();
+        onNoRoom = partition ->
+                watch(partition, turn).note(new Trouble.Refusing(partition.log().logEndOffset(), turn.steadyMs()));
         table.failures().onDamage(this::watch);
         table.failures()
-                .onLackOfRemoteRecords((partition, now) -> watch(partition, now).lacksRemoteRecords());
-        table.writes().onTooSlow((partition, now) -> watch(partition, now).waitsForDisk());
+                .onLackOfRemoteRecords(
+                        (partition, now) -> watch(partition, now).note(new Trouble.LackingRemote(now.steadyMs())));
+        table.writes()
+                .onTooSlow((partition, now) -> watch(partition, now).note(new Trouble.WaitingForDisk(now.steadyMs())));
         tools.follower().onStale(this::copyAnew);
         table.watch(this, turn);
     }
@@ -48,7 +51,10 @@ final class ShardRepairs implements PartitionWatcher {
         boolean canStepAside =
                 TroubledReplica.takesReports(tools.service().views().current());
         if (canStepAside) {
-            watch(partition, turn).stoppedAtGap();
+            watch(partition, turn)
+                    .note(new Trouble.Stale(
+                            partition.log().logEndOffset(),
+                            partition.leadership().epoch()));
         }
         return canStepAside;
     }

@@ -11,17 +11,13 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.PartitionLog;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
 final class TroubledReplica {
-    /** Producers and followers repeat refused records sooner than this. */
-    private static final long REFUSAL_COUNTS_MS = 5_000;
-
-    /** Tiered storage repeats its complaint each second. */
-    private static final long LACK_COUNTS_MS = 2_500;
-
     private final Partition partition;
     private final RepairTools tools;
     private final ShardTurn turn;
@@ -30,16 +26,13 @@ final class TroubledReplica {
     private final DamageSurvey survey;
     private final RepairEnd end;
 
+    /** The latest trouble of each kind, which may be over. */
+    private final Map<Class<? extends Trouble>, Trouble> troubles = new LinkedHashMap<>();
+
     /** Counts the stages, so that late work of an earlier one is ignored. */
     private int stages;
 
     private boolean isRepairing;
-    private long lacksRemoteUntilMs = Long.MIN_VALUE;
-    private long waitsForDiskUntilMs = Long.MIN_VALUE;
-    private long refusedMs;
-    private long refusedAtOffset = -1;
-    private long staleAtOffset = -1;
-    private int staleInEpoch;
     private Optional<ReplicaStatus> status = Optional.empty();
 
     TroubledReplica(Partition partition, RepairTools tools, ShardTurn turn) {
@@ -50,6 +43,8 @@ final class TroubledReplica {
         this.check = new SourceCheck(partition, tools.reads(), absence);
         this.survey = new DamageSurvey(partition, tools.reads(), turn.steadyMs());
         this.end = new RepairEnd(partition, tools.failures(), tools.news());
+        // Damage needs no report, since the log is asked for it each time.
+        note(new Trouble.Damaged());
     }
 
     Partition partition() {
@@ -66,54 +61,22 @@ final class TroubledReplica {
     }
 
     boolean isOver() {
-        PartitionLog log = partition.log();
         return absence.isOver(turn.steadyMs())
-                && !isRefusing()
-                && !isWaitingForDisk()
-                && !isLackingRemote()
-                && !needsCopy()
-                && !log.cuts().awaitsRepair();
+                && troubles.keySet().stream().noneMatch(this::has)
+                && !partition.log().cuts().awaitsRepair();
     }
 
-    void refusedRecords() {
-        refusedMs = turn.steadyMs();
-        refusedAtOffset = partition.log().logEndOffset();
+    void note(Trouble trouble) {
+        troubles.put(trouble.getClass(), trouble);
     }
 
-    void lacksRemoteRecords() {
-        lacksRemoteUntilMs = turn.steadyMs() + LACK_COUNTS_MS;
-    }
-
-    void stoppedAtGap() {
-        staleAtOffset = partition.log().logEndOffset();
-        staleInEpoch = partition.leadership().epoch();
-    }
-
-    /** Another leader may have no gap there. */
-    private boolean isStale() {
-        return staleAtOffset == partition.log().logEndOffset()
-                && staleInEpoch == partition.leadership().epoch();
+    private boolean has(Class<? extends Trouble> kind) {
+        Trouble latest = troubles.get(kind);
+        return latest != null && latest.lasts(partition, turn.steadyMs());
     }
 
     private boolean needsCopy() {
-        return isStale() || partition.log().health().isDamaged();
-    }
-
-    private boolean isLackingRemote() {
-        return turn.steadyMs() < lacksRemoteUntilMs;
-    }
-
-    /** Notes that records wait for a disk that is too slow. */
-    void waitsForDisk() {
-        waitsForDiskUntilMs = turn.steadyMs() + REFUSAL_COUNTS_MS;
-    }
-
-    private boolean isWaitingForDisk() {
-        return turn.steadyMs() < waitsForDiskUntilMs;
-    }
-
-    private boolean isRefusing() {
-        return refusedAtOffset == partition.log().logEndOffset() && turn.steadyMs() - refusedMs < REFUSAL_COUNTS_MS;
+        return has(Trouble.Stale.class) || has(Trouble.Damaged.class);
     }
 
     /** @param mayRepair false if other repairs have to end first */
@@ -174,7 +137,7 @@ final class TroubledReplica {
     private Damage damage(boolean mayRepair) {
         PartitionLog log = partition.log();
         if (!needsCopy()) {
-            return isLackingRemote() ? Damage.REMOTE : Damage.NONE;
+            return has(Trouble.LackingRemote.class) ? Damage.REMOTE : Damage.NONE;
         }
         // The cut files stay until the copy is complete.
         double share = (log.logEndOffset() - log.cuts().repairOffset())
@@ -183,15 +146,15 @@ final class TroubledReplica {
         if (!mayRepair || !hasRoom) {
             return Damage.DEFERRED;
         }
-        return isStale() ? Damage.STALE : Damage.REPAIRABLE;
+        return has(Trouble.Stale.class) ? Damage.STALE : Damage.REPAIRABLE;
     }
 
     private Room room() {
-        if (isRefusing()) {
+        if (has(Trouble.Refusing.class)) {
             return Room.REFUSING;
         }
         if (tools.writes().isTooSlow(partition)) {
-            return isWaitingForDisk() ? Room.CRAWLING : Room.SHORT;
+            return has(Trouble.WaitingForDisk.class) ? Room.CRAWLING : Room.SHORT;
         }
         return partition.log().space().isShort(turn.nowMs()) ? Room.SHORT : Room.ENOUGH;
     }
@@ -243,7 +206,7 @@ final class TroubledReplica {
         tools.follower().cutForRepair(partition, turn, isCut -> {
             if (isCut) {
                 check.forget();
-                staleAtOffset = -1;
+                troubles.remove(Trouble.Stale.class);
                 tools.news().cut(partition, turn);
             }
             done.run();
@@ -258,13 +221,13 @@ final class TroubledReplica {
         if (!now.isInSync() && isFull) {
             return Optional.of(State.FULL);
         }
-        if (isStale()) {
+        if (has(Trouble.Stale.class)) {
             return Optional.of(State.STALE);
         }
         if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
             return Optional.of(State.REPAIRING);
         }
-        return partition.log().health().isDamaged() ? Optional.of(State.DAMAGED) : Optional.empty();
+        return has(Trouble.Damaged.class) ? Optional.of(State.DAMAGED) : Optional.empty();
     }
 
     private ReplicaStatus statusOf(State state) {
