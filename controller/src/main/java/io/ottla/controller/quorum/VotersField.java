@@ -1,5 +1,6 @@
 package io.ottla.controller.quorum;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -10,8 +11,7 @@ import java.util.List;
  * it.
  */
 final class VotersField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.VOTERS;
 
     private VotersField() {}
 

@@ -1,12 +1,13 @@
 package io.ottla.broker.api.topic;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.CreatePartitionsRequest;
 import java.util.List;
 
 /** Ottla's own, empty tagged field in a CreatePartitions request, by which a mirror follows its source. */
 public final class GrowthField {
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.GROWTH;
 
     private GrowthField() {}
 

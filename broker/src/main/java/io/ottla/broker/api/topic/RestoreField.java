@@ -2,6 +2,7 @@ package io.ottla.broker.api.topic;
 
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -24,7 +25,7 @@ import java.util.Optional;
  */
 public record RestoreField(RestoreTopic.Origin origin, int partitions) {
 
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.RESTORE;
     private static final int BYTES = 32;
 
     public CreateTopicsRequest requestFor(CreatableTopic topic) {

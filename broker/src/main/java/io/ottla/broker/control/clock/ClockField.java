@@ -1,5 +1,6 @@
 package io.ottla.broker.control.clock;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -10,8 +11,7 @@ import java.util.OptionalLong;
  * since the epoch in the response. Kafka and older releases ignore it.
  */
 public final class ClockField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_001;
+    private static final int TAG = PrivateTags.CLOCK;
 
     private ClockField() {}
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.control.link;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,8 +16,7 @@ import java.util.TreeMap;
  * </pre>
  */
 public final class UnreachedField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_002;
+    private static final int TAG = PrivateTags.UNREACHED;
 
     private static final int ENTRY_BYTES = Integer.BYTES + Long.BYTES;
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.control.quorum;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -11,8 +12,7 @@ import java.util.stream.Stream;
  * it.
  */
 public final class ProcessField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_003;
+    private static final int TAG = PrivateTags.PROCESS;
 
     private ProcessField() {}
 

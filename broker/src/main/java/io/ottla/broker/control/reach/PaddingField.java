@@ -1,5 +1,6 @@
 package io.ottla.broker.control.reach;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -13,8 +14,7 @@ public final class PaddingField {
     /** More than a jumbo frame, and less than the first window of a TCP connection. */
     static final int BYTES = 10_000;
 
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_004;
+    private static final int TAG = PrivateTags.PADDING;
 
     private PaddingField() {}
 

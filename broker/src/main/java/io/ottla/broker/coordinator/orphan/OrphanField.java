@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.WireReader;
@@ -34,7 +35,7 @@ import java.util.function.Function;
  */
 public final class OrphanField {
 
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.ORPHANS;
 
     /** The size of a question without the letters of its topic. */
     private static final int QUESTION_BYTES = 29;

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.share;
 
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -10,8 +11,7 @@ import java.util.List;
  * write. It is a tagged field, which Kafka ignores. A missing field stands for {@link ShareStates#UNKNOWN}.
  */
 public final class OwnField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.SHARE_STATE;
 
     private OwnField() {}
 

@@ -2,6 +2,7 @@ package io.ottla.broker.data.append;
 
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.ProduceRequest;
@@ -31,7 +32,7 @@ public record ConditionalAppend(int leaderEpoch, long endOffset, int writerId, i
     /** The error of a writer that has lost the race. */
     public static final ErrorCode LOST = ErrorCode.OFFSET_OUT_OF_RANGE;
 
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.CONDITIONAL_APPEND;
     private static final int BYTES = 20;
 
     public ProduceRequest requestFor(LedPartition target, ByteBuffer batch) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.traffic;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Sizes;
 import io.ottla.wire.io.WireReader;
@@ -24,8 +25,7 @@ import java.util.Optional;
  * @param clients the largest clients
  */
 public record ClientTraffic(Volume total, Map<ClientName, Volume> clients) {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.CLIENT_TRAFFIC;
 
     private static final int VOLUME_BYTES = 2 * Long.BYTES;
 

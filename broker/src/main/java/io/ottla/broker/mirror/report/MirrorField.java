@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * brokers without a source leave it out of their answer.
  */
 public final class MirrorField {
-    private static final int TAG = 15_020;
+    private static final int TAG = PrivateTags.MIRRORS;
 
     private MirrorField() {}
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.offset;
 
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -12,8 +13,7 @@ import java.util.Optional;
  * @param sinceMs the time of the third loss from the end. A younger record cannot have caused three losses
  */
 public record Losses(int count, long sinceMs) {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.LOSSES;
 
     private static final int BYTES = Integer.BYTES + Long.BYTES;
 

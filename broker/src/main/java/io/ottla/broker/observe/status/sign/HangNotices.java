@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
@@ -25,8 +26,7 @@ import java.util.function.LongSupplier;
  * </pre>
  */
 public final class HangNotices {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_001;
+    private static final int TAG = PrivateTags.HANG_NOTICE;
 
     private static final int VALID_MS = 3_000;
     private static final int DETAIL_BYTES_MAX = 8_192;

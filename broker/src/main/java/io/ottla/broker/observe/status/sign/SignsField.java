@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.status.sign;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Sizes;
 import io.ottla.wire.io.WireReader;
@@ -25,8 +26,7 @@ import java.util.Optional;
  * <p>A reader skips the types that it does not know.
  */
 public final class SignsField {
-    /** Kafka counts its tags from 0. */
-    private static final int TAG = 15_000;
+    private static final int TAG = PrivateTags.SIGNS;
 
     /** The tagged fields of a request that asks for the signs. */
     public static final List<RawTaggedField> WANTED = List.of(new RawTaggedField(TAG, new byte[0]));

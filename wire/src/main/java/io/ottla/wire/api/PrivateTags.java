@@ -1,0 +1,111 @@
+package io.ottla.wire.api;
+
+import io.ottla.wire.message.ApiVersionsRequest;
+import io.ottla.wire.message.ApiVersionsResponse;
+import io.ottla.wire.message.BrokerHeartbeatRequest;
+import io.ottla.wire.message.CreatePartitionsRequest;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.DescribeClusterRequest;
+import io.ottla.wire.message.DescribeClusterResponse;
+import io.ottla.wire.message.DescribeProducersRequest;
+import io.ottla.wire.message.DescribeProducersResponse;
+import io.ottla.wire.message.ListTransactionsRequest;
+import io.ottla.wire.message.ListTransactionsResponse;
+import io.ottla.wire.message.OffsetFetchRequest;
+import io.ottla.wire.message.OffsetFetchResponse;
+import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ReadShareGroupStateResponse;
+import io.ottla.wire.message.VoteRequest;
+import io.ottla.wire.message.WriteShareGroupStateRequest;
+import io.ottla.wire.record.share.ShareSnapshotValue;
+import io.ottla.wire.record.share.ShareUpdateValue;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * The tags of all fields that Ottla adds to Kafka's messages and records. Kafka counts its own tags from 0, and ignores
+ * these. A tag has to be unique only within the struct that carries it. Other releases send and store these numbers, so
+ * they never change.
+ *
+ * <p>The compiler copies the constants to their users. So this list loads no message classes into a broker.
+ */
+public final class PrivateTags {
+    /** Asks a node for its clock. */
+    @CarriedBy({ApiVersionsRequest.class, ApiVersionsResponse.class})
+    public static final int CLOCK = 15_001;
+
+    /** Tells two processes of one node apart. */
+    @CarriedBy({ApiVersionsRequest.class, ApiVersionsResponse.class})
+    public static final int PROCESS = 15_003;
+
+    /** Makes a probe and its answer larger than any packet. */
+    @CarriedBy({ApiVersionsRequest.class, ApiVersionsResponse.class})
+    public static final int PADDING = 15_004;
+
+    /** Names the brokers that the sender cannot reach. */
+    @CarriedBy(BrokerHeartbeatRequest.class)
+    public static final int UNREACHED = 15_002;
+
+    /** Lets a mirror add the partitions that its source has added. */
+    @CarriedBy(CreatePartitionsRequest.class)
+    public static final int GROWTH = 15_000;
+
+    /** Creates a topic as a restore or a mirror. */
+    @CarriedBy(CreateTopicsRequest.class)
+    public static final int RESTORE = 15_000;
+
+    /** Asks a broker for the signs that {@code ottla status} shows. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int SIGNS = 15_000;
+
+    /** Tells another broker that the sender's disk hangs. */
+    @CarriedBy(DescribeClusterRequest.class)
+    public static final int HANG_NOTICE = 15_001;
+
+    /** Asks a broker about mirrors. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int MIRRORS = 15_020;
+
+    /** Asks what each client has sent to a partition. */
+    @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
+    public static final int CLIENT_TRAFFIC = 15_000;
+
+    /** Asks the coordinators if they know a transaction that is open in a partition. */
+    @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
+    public static final int ORPHANS = 15_000;
+
+    /** Asks how many members a group has lost at its committed offsets. */
+    @CarriedBy({
+        OffsetFetchRequest.OffsetFetchRequestGroup.class,
+        OffsetFetchResponse.OffsetFetchResponsePartitions.class
+    })
+    public static final int LOSSES = 15_000;
+
+    /** Appends a batch only if the log ends at a given offset. */
+    @CarriedBy(ProduceRequest.class)
+    public static final int CONDITIONAL_APPEND = 15_000;
+
+    /** Holds the log epoch of a share group's state, or the kind of a write. */
+    @CarriedBy({
+        ReadShareGroupStateResponse.PartitionResult.class,
+        WriteShareGroupStateRequest.PartitionData.class,
+        ShareSnapshotValue.class,
+        ShareUpdateValue.class
+    })
+    public static final int SHARE_STATE = 15_000;
+
+    /** Names a candidate's voters. */
+    @CarriedBy(VoteRequest.class)
+    public static final int VOTERS = 15_000;
+
+    private PrivateTags() {}
+
+    /** The messages, or the structs inside them, that carry a field. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.FIELD)
+    public @interface CarriedBy {
+        Class<?>[] value();
+    }
+}
