@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import com.sun.net.httpserver.HttpExchange;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.web.Answers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class Browser {
     private static final int DISCARDED_BYTES_MAX = 8 * Body.VALUE_BYTES_MAX;
-    private static final int BUFFER_BYTES = 8 << 10;
     private static final long BODY_PATIENCE_S = 60;
     private static final long PATIENCE_S = 10;
 
@@ -50,18 +50,11 @@ final class Browser {
         }
     }
 
-    /**
-     * Discards the rest of a request that has been answered. Many clients read the answer only after they have sent
-     * everything, and lose it if the connection is closed before.
-     */
+    /** Discards the rest of a request that has been answered. */
     static void discardBody(HttpExchange exchange) throws IOException {
         CompletableFuture<Void> limit = interruptAfter(PATIENCE_S);
         try (InputStream body = exchange.getRequestBody()) {
-            byte[] buffer = new byte[BUFFER_BYTES];
-            int left = DISCARDED_BYTES_MAX;
-            while (left > 0 && body.readNBytes(buffer, 0, BUFFER_BYTES) == BUFFER_BYTES) {
-                left -= BUFFER_BYTES;
-            }
+            Answers.discardRest(body, DISCARDED_BYTES_MAX);
         } finally {
             limit.cancel(false);
         }

@@ -2,12 +2,13 @@ package io.ottla.broker.observe.console;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
+import io.ottla.broker.observe.web.Answers;
+import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
@@ -23,8 +24,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,9 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsoleEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleEndpoint.class);
-    private static final int DEFAULT_BACKLOG = 0;
-    private static final int NO_BODY = -1;
-    private static final int UNKNOWN_LENGTH = 0;
     private static final int OK = 200;
     private static final int USERS_MAX = 20;
     static final String API = "/api/";
@@ -62,17 +58,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "Content-Security-Policy",
                     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
                             + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
-            "X-Content-Type-Options", "nosniff",
             "Cross-Origin-Resource-Policy", "same-origin",
-            "Referrer-Policy", "no-referrer",
-            "Cache-Control", "no-store");
+            "Referrer-Policy", "no-referrer");
 
-    private final HttpServer server;
+    private final HttpListener server;
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
     private final Optional<SaslSettings> logins;
-    private final ExecutorService threads;
     private final Semaphore weights = new Semaphore(Weight.TOTAL);
     private final LiveAnswers live;
 
@@ -110,12 +103,10 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (tls.isPresent()) {
             TlsSockets sockets = new TlsSockets(tls.get());
             this.tls = Optional.of(sockets);
-            this.threads = HttpsListener.threads();
-            this.server = HttpsListener.open(address, sockets);
+            this.server = HttpsListener.bind(address, sockets);
         } else {
             this.tls = Optional.empty();
-            this.threads = Executors.newVirtualThreadPerTaskExecutor();
-            this.server = HttpServer.create(address, DEFAULT_BACKLOG);
+            this.server = HttpListener.bind(address, HttpListener.DEFAULT_BACKLOG);
         }
     }
 
@@ -149,9 +140,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private void start() {
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        server.start();
+        server.start(Map.of("/", this::handle));
         if (logins.isPresent() && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn("Browsers send passwords to the console in the clear. Use a listener with SASL_SSL, or let"
                     + " ottla.console.listener begin with localhost and reach it through a tunnel");
@@ -160,7 +149,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     /** The address that the console listens on. */
     public InetSocketAddress address() {
-        return server.getAddress();
+        return server.address();
     }
 
     /**
@@ -235,29 +224,31 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private void send(HttpExchange exchange, Answer answer) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         RULES.forEach(headers::set);
+        Answers.forbidCachingAndSniffing(headers);
         // The page offers only the changes and pages that are switched on.
         Serving now = serving.get();
         headers.set("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
         if (now != null && now.own().registry().isPresent()) {
             headers.set("X-Ottla-Schemas", "true");
         }
-        headers.set("Content-Type", answer.type());
         if (answer.status() == Refusal.UNAUTHORIZED) {
-            // The browser then asks the user for a name and a password.
-            headers.set("WWW-Authenticate", "Basic realm=\"Ottla\", charset=\"UTF-8\"");
+            Answers.askForLogin(headers);
         }
-        if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.sendResponseHeaders(answer.status(), NO_BODY);
-        } else if (LiveAnswers.isLive(exchange)) {
+        if (LiveAnswers.isLive(exchange)) {
             // Without this header, an nginx proxy would hold the lines back until the answer ends.
             headers.set("X-Accel-Buffering", "no");
-            exchange.sendResponseHeaders(answer.status(), UNKNOWN_LENGTH);
-            Browser.sendLine(exchange, answer.body());
+            Answers.send(
+                    exchange,
+                    answer.status(),
+                    answer.type(),
+                    Answers.UNKNOWN_LENGTH,
+                    out -> Browser.sendLine(exchange, answer.body()));
         } else {
-            exchange.sendResponseHeaders(answer.status(), answer.body().length);
-            exchange.getResponseBody().write(answer.body());
-            // Closing the exchange would first wait for the rest of the request.
-            exchange.getResponseBody().flush();
+            Answers.send(exchange, answer.status(), answer.type(), answer.body().length, out -> {
+                out.write(answer.body());
+                // Closing the exchange would first wait for the rest of the request.
+                out.flush();
+            });
         }
     }
 
@@ -322,7 +313,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api newApi(ClusterClient.Home home) {
-        return new Api(home, serving.get().own(), serving.get().writes(), threads, clockMs);
+        return new Api(home, serving.get().own(), serving.get().writes(), server.threads(), clockMs);
     }
 
     private Serving serving() throws Refusal {
@@ -349,7 +340,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** Stops serving, without waiting for requests in progress. */
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

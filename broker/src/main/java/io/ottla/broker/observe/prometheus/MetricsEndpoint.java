@@ -1,16 +1,17 @@
 package io.ottla.broker.observe.prometheus;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpHandler;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.observe.web.Answers;
+import io.ottla.broker.observe.web.HttpListener;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.HttpURLConnection;
@@ -18,9 +19,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,9 +44,6 @@ public final class MetricsEndpoint implements AutoCloseable {
     public static final String READY_PATH = "/readyz";
 
     private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
-    private static final int DEFAULT_BACKLOG = 0;
-    private static final int NO_BODY = -1;
-    private static final int UNKNOWN_LENGTH = 0;
     private static final String GET = "GET";
     private static final String HEAD = "HEAD";
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
@@ -62,15 +59,13 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Tells what the node has yet to copy after its start. */
     private volatile Supplier<Optional<String>> uncopied = () -> Optional.of("the node is starting");
 
-    private final HttpServer server;
-    /** One thread for each request, so that a client that reads slowly delays no other. */
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpListener listener;
 
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
 
     /** An answer: its status, the type and length of its body, and the body. */
-    private record Page(int status, String type, int length, Body body) {
+    private record Page(int status, String type, int length, Answers.Content body) {
         static Page of(int status, String type, byte[] bytes) {
             return new Page(status, type, bytes.length, out -> out.write(bytes));
         }
@@ -80,21 +75,16 @@ public final class MetricsEndpoint implements AutoCloseable {
         }
     }
 
-    @FunctionalInterface
-    private interface Body {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
     /** Makes the answer to a request. */
     @FunctionalInterface
     private interface PageWriter {
         Page write(HttpExchange exchange) throws IOException;
     }
 
-    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpServer server) {
+    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpListener listener) {
         this.metrics = metrics;
         this.lacking = lacking;
-        this.server = server;
+        this.listener = listener;
     }
 
     /**
@@ -107,19 +97,19 @@ public final class MetricsEndpoint implements AutoCloseable {
      */
     public static MetricsEndpoint open(String host, int port, Metrics metrics, Supplier<Optional<String>> lacking)
             throws IOException {
-        HttpServer server;
+        HttpListener listener;
         try {
-            server = HttpServer.create(
-                    host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port), DEFAULT_BACKLOG);
+            listener = HttpListener.bind(
+                    host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port),
+                    HttpListener.DEFAULT_BACKLOG);
         } catch (IOException e) {
             throw new IOException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage(), e);
         }
-        MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, server);
-        server.setExecutor(endpoint.threads);
-        endpoint.serve(PATH, endpoint::metrics);
-        endpoint.serve(ALIVE_PATH, exchange -> Page.line(HttpURLConnection.HTTP_OK, "alive"));
-        endpoint.serve(READY_PATH, endpoint::readiness);
-        server.start();
+        MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, listener);
+        listener.start(Map.of(
+                PATH, handlerOf(endpoint::metrics),
+                ALIVE_PATH, handlerOf(exchange -> Page.line(HttpURLConnection.HTTP_OK, "alive")),
+                READY_PATH, handlerOf(endpoint::readiness)));
         return endpoint;
     }
 
@@ -139,11 +129,11 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return listener.address().getPort();
     }
 
-    private void serve(String path, PageWriter writer) {
-        server.createContext(path, exchange -> answer(exchange, writer));
+    private static HttpHandler handlerOf(PageWriter writer) {
+        return exchange -> answer(exchange, writer);
     }
 
     private static void answer(HttpExchange exchange, PageWriter writer) throws IOException {
@@ -151,17 +141,11 @@ public final class MetricsEndpoint implements AutoCloseable {
             String method = exchange.getRequestMethod();
             if (!method.equals(GET) && !method.equals(HEAD)) {
                 exchange.getResponseHeaders().set("Allow", GET + ", " + HEAD);
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, NO_BODY);
+                Answers.sendWithoutBody(exchange, HttpURLConnection.HTTP_BAD_METHOD);
                 return;
             }
             Page page = writer.write(exchange);
-            exchange.getResponseHeaders().set("Content-Type", page.type());
-            if (method.equals(HEAD)) {
-                exchange.sendResponseHeaders(page.status(), NO_BODY);
-            } else {
-                exchange.sendResponseHeaders(page.status(), page.length());
-                page.body().writeTo(exchange.getResponseBody());
-            }
+            Answers.send(exchange, page.status(), page.type(), page.length(), page.body());
         } catch (RuntimeException e) {
             // The HTTP server would close the connection without a log line.
             LOG.error("A request for {} failed", exchange.getHttpContext().getPath(), e);
@@ -180,7 +164,7 @@ public final class MetricsEndpoint implements AutoCloseable {
         if (first == PageSection.EMPTY) {
             return Page.of(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
         }
-        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), UNKNOWN_LENGTH, out -> {
+        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), Answers.UNKNOWN_LENGTH, out -> {
             Writer lines = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
             first.writeTo(lines, format == text ? PageSection.Format.PROMETHEUS : PageSection.Format.OPEN_METRICS);
             lines.flush();
@@ -204,7 +188,6 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Closes the endpoint, without waiting for requests in progress. */
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        listener.close();
     }
 }

@@ -44,8 +44,4 @@ final class Exchanges implements Executor {
             }
         });
     }
-
-    void close() {
-        threads.shutdownNow();
-    }
 }

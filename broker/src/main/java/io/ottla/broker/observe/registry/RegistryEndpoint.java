@@ -2,11 +2,12 @@ package io.ottla.broker.observe.registry;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.observe.web.Answers;
+import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.schemas.SchemaService;
@@ -17,14 +18,13 @@ import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
 import io.ottla.schemas.rest.Rights;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -44,10 +44,9 @@ public final class RegistryEndpoint implements AutoCloseable {
             Math.clamp(Runtime.getRuntime().maxMemory() / 64, RestApi.BODY_BYTES_MAX, 256 << 20);
 
     private static final int PIECE_BYTES = 32 << 10;
-    private static final int NO_BODY = -1;
+    private static final long DISCARDED_BYTES_MAX = 16L * RestApi.BODY_BYTES_MAX;
 
-    private final HttpServer server;
-    private final Exchanges exchanges;
+    private final HttpListener listener;
     private final RegistryGuard guard;
     private final Metrics metrics;
     private final Semaphore room = new Semaphore(ROOM_BYTES);
@@ -66,19 +65,14 @@ public final class RegistryEndpoint implements AutoCloseable {
     public RegistryEndpoint(InetSocketAddress address, KnownHosts hosts, Optional<TlsSockets> tls, Metrics metrics)
             throws IOException {
         this.metrics = metrics;
-        this.server = tls.isPresent() ? HttpsListener.open(address, tls.get()) : HttpServer.create(address, BACKLOG);
+        this.listener = tls.isPresent() ? HttpsListener.bind(address, tls.get()) : HttpListener.bind(address, BACKLOG);
         this.guard = new RegistryGuard(hosts, address().getAddress().isLoopbackAddress());
-        this.exchanges = new Exchanges(
-                tls.isPresent() ? HttpsListener.threads() : Executors.newVirtualThreadPerTaskExecutor(),
-                EXCHANGES_MAX,
-                EXCHANGE_PATIENCE_MS);
-        server.setExecutor(exchanges);
-        server.createContext("/", this::handle);
-        server.start();
+        listener.start(
+                Map.of("/", this::handle), new Exchanges(listener.threads(), EXCHANGES_MAX, EXCHANGE_PATIENCE_MS));
     }
 
     public InetSocketAddress address() {
-        return server.getAddress();
+        return listener.address();
     }
 
     public void serve(SchemaService service, Gate gate) {
@@ -102,7 +96,7 @@ public final class RegistryEndpoint implements AutoCloseable {
             } catch (Refusal refusal) {
                 response = Response.error(refusal.reason(), refusal.getMessage());
                 own.close();
-                discardBody(exchange);
+                Answers.discardRest(exchange.getRequestBody(), DISCARDED_BYTES_MAX);
             }
             send(exchange, response);
         }
@@ -137,17 +131,6 @@ public final class RegistryEndpoint implements AutoCloseable {
                 : uri.toString();
     }
 
-    /** Most clients read the answer only after they have sent all. A closed connection would hide the error. */
-    private static void discardBody(HttpExchange exchange) throws IOException {
-        byte[] piece = new byte[PIECE_BYTES];
-        InputStream body = exchange.getRequestBody();
-        for (long left = 16L * RestApi.BODY_BYTES_MAX; left > 0; left -= piece.length) {
-            if (body.readNBytes(piece, 0, piece.length) < piece.length) {
-                return;
-            }
-        }
-    }
-
     private void send(HttpExchange exchange, Response response) throws IOException {
         metrics.counter(MetricName.of("schema_requests_total", "status", Integer.toString(response.status())))
                 .increment();
@@ -155,28 +138,23 @@ public final class RegistryEndpoint implements AutoCloseable {
         String accepted =
                 Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Accept"), "");
         boolean wantsPlainJson = accepted.contains("application/json") && !accepted.contains("vnd.schemaregistry");
-        headers.set("Content-Type", wantsPlainJson ? "application/json" : Response.MEDIA_TYPE);
-        headers.set("X-Content-Type-Options", "nosniff");
-        headers.set("Cache-Control", "no-store");
+        String type = wantsPlainJson ? "application/json" : Response.MEDIA_TYPE;
+        Answers.forbidCachingAndSniffing(headers);
         if (response.status() == Reason.NOT_LOGGED_IN.status()) {
-            headers.set("WWW-Authenticate", "Basic realm=\"Ottla\", charset=\"UTF-8\"");
-        }
-        if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.sendResponseHeaders(response.status(), NO_BODY);
-            return;
+            Answers.askForLogin(headers);
         }
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(response.status(), body.length);
-        // Java's server keeps a buffer of twice the largest write, for each connection.
-        for (int at = 0; at < body.length; at += PIECE_BYTES) {
-            exchange.getResponseBody().write(body, at, Math.min(PIECE_BYTES, body.length - at));
-        }
+        Answers.send(exchange, response.status(), type, body.length, out -> {
+            // Java's server keeps a buffer of twice the largest write, for each connection.
+            for (int at = 0; at < body.length; at += PIECE_BYTES) {
+                out.write(body, at, Math.min(PIECE_BYTES, body.length - at));
+            }
+        });
     }
 
     /** Stops serving, without waiting for requests in progress. */
     @Override
     public void close() {
-        server.stop(0);
-        exchanges.close();
+        listener.close();
     }
 }

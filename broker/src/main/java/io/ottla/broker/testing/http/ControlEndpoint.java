@@ -2,8 +2,9 @@ package io.ottla.broker.testing.http;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.observe.web.Answers;
+import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.call.Patience;
@@ -15,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
@@ -33,15 +33,12 @@ import org.slf4j.LoggerFactory;
 public final class ControlEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlEndpoint.class);
     private static final int BODY_BYTES_MAX = 64 << 10;
-    private static final int NO_BODY = -1;
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
 
-    private final HttpServer server;
+    private final HttpListener listener;
     private final Endpoint address;
     private final KnownHosts hosts;
     private final Future<Routes> routes;
-    private final ExecutorService threads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().name("ottla-test-listener").daemon().factory());
 
     private record Answer(int status, JsonObject json) {
         static Answer error(int status, String message) {
@@ -53,13 +50,15 @@ public final class ControlEndpoint implements AutoCloseable {
     public ControlEndpoint(Endpoint wanted, KnownHosts hosts, Future<Routes> routes) throws IOException {
         this.hosts = hosts;
         this.routes = routes;
-        this.server = HttpServer.create(new InetSocketAddress(wanted.host(), wanted.port()), 0);
-        InetSocketAddress bound = server.getAddress();
+        this.listener = HttpListener.bind(
+                new InetSocketAddress(wanted.host(), wanted.port()),
+                HttpListener.DEFAULT_BACKLOG,
+                Executors.newCachedThreadPool(
+                        Thread.ofPlatform().name("ottla-test-listener").daemon().factory()));
+        InetSocketAddress bound = listener.address();
         this.address =
                 new Endpoint(bound.getAddress().isAnyLocalAddress() ? "localhost" : wanted.host(), bound.getPort());
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        server.start();
+        listener.start(Map.of("/", this::handle));
         LOG.warn(
                 "The control for tests is at http://{}. It lets anybody who reaches it read and delete all records, so never set ottla.test.listener in production",
                 new Endpoint(wanted.host(), bound.getPort()));
@@ -74,19 +73,12 @@ public final class ControlEndpoint implements AutoCloseable {
         try (exchange) {
             Answer answer = answer(exchange);
             Headers headers = exchange.getResponseHeaders();
-            headers.set("Content-Type", "application/json");
-            headers.set("X-Content-Type-Options", "nosniff");
+            Answers.forbidCachingAndSniffing(headers);
             headers.set("Cross-Origin-Resource-Policy", "same-origin");
-            headers.set("Cache-Control", "no-store");
             // On a reused connection, the kernel would hold back the body for 40 ms (Nagle's algorithm).
             headers.set("Connection", "close");
-            if (exchange.getRequestMethod().equals("HEAD")) {
-                exchange.sendResponseHeaders(answer.status(), NO_BODY);
-            } else {
-                byte[] body = answer.json().toBytes();
-                exchange.sendResponseHeaders(answer.status(), body.length);
-                exchange.getResponseBody().write(body);
-            }
+            byte[] body = answer.json().toBytes();
+            Answers.send(exchange, answer.status(), "application/json", body.length, out -> out.write(body));
         }
     }
 
@@ -158,7 +150,6 @@ public final class ControlEndpoint implements AutoCloseable {
     /** Stops serving, and interrupts the calls that wait. */
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        listener.close();
     }
 }

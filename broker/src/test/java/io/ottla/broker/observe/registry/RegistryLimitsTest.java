@@ -3,12 +3,13 @@ package io.ottla.broker.observe.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
+import io.ottla.broker.observe.web.HttpListener;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,19 +23,15 @@ class RegistryLimitsTest {
 
     @Test
     void aClientThatStopsInTheMiddleOfItsRequestLosesItsConnection() throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        Exchanges exchanges = new Exchanges(Executors.newVirtualThreadPerTaskExecutor(), 1, 200);
-        server.setExecutor(exchanges);
-        server.start();
-        try (Socket client =
-                new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort())) {
+        HttpListener server = HttpListener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.start(Map.of(), new Exchanges(server.threads(), 1, 200));
+        try (server;
+                Socket client = new Socket(
+                        InetAddress.getLoopbackAddress(), server.address().getPort())) {
             client.setSoTimeout(60_000);
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(client.getInputStream().read()).isEqualTo(-1);
-        } finally {
-            server.stop(0);
-            exchanges.close();
         }
     }
 
