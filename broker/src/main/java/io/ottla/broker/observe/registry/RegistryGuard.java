@@ -44,6 +44,12 @@ record RegistryGuard(KnownHosts hosts, boolean isOnlyLocal) {
             throw new Refusal(Reason.FORBIDDEN, "Pages of other sites cannot use the registry." + page.advice());
         }
         String type = headers.apply("Content-Type");
+        // For any other change that passes here, a browser first asks the registry for permission, and gets none.
+        if (method.equals("POST") && type == null && page.mayBeOfOtherOrigin()) {
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    "Pages of other sites cannot use the registry. If this page comes through your proxy, send the header 'Content-Type: application/json'.");
+        }
         if ((method.equals("POST") || method.equals("PUT"))
                 && type != null
                 && !MEDIA_TYPE.matcher(type).matches()) {

@@ -18,6 +18,16 @@ public final class Sites {
             return isCrossSite() || (origin != null && !hasOwnOrigin(hosts));
         }
 
+        /**
+         * True if the page may have another origin, although {@link #isOfOtherSite} lets it pass. A page at a further
+         * name that calls this server directly looks like one behind a proxy that replaces {@code Host}. Only {@code
+         * Sec-Fetch-Site} tells them apart, and browsers send it only to HTTPS and to loopback.
+         */
+        public boolean mayBeOfOtherOrigin() {
+            return site == null
+                    && originHost().filter(own -> !own.equalsIgnoreCase(host)).isPresent();
+        }
+
         private boolean isCrossSite() {
             // Links work from anywhere. The other site does not see the answer.
             boolean isFollowedLink = !isChange(method) && "navigate".equals(mode);

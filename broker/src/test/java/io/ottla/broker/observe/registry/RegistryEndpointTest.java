@@ -10,6 +10,7 @@ import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -37,6 +38,7 @@ class RegistryEndpointTest {
                 .listen("localhost", 0)
                 .temporaryData()
                 .set("ottla.schemas.listener", ":" + port)
+                .set("ottla.http.host.names", "alias")
                 .build();
     }
 
@@ -111,6 +113,35 @@ class RegistryEndpointTest {
         assertThat(registry.with("Origin", "http://other.example").register("planted", "id"))
                 .startsWith("403 {\"error_code\":40301");
         assertThat(registry.get("/subjects")).doesNotContain("planted");
+    }
+
+    /** Any page may send such a request. To an address without TLS, browsers send no {@code Sec-Fetch-Site}. */
+    @Test
+    void aPageOnAnotherPortOfAFurtherNameCannotRegister() throws Exception {
+        HttpRequest withoutType = HttpRequest.newBuilder(URI.create(registry.url() + "/subjects/neighbour/versions"))
+                .header("Origin", "http://alias")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"id\"}"))
+                .build();
+
+        HttpResponse<String> answer = registry.http().send(withoutType, HttpResponse.BodyHandlers.ofString());
+
+        assertThat(registry.get("/subjects")).doesNotContain("neighbour");
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("'Content-Type: application/json'");
+        assertThat(registry.with("Origin", "http://alias")
+                        .with("Content-Type", "application/json")
+                        .register("proxied", "id"))
+                .startsWith("200 ");
+    }
+
+    /** Without this permission, a page of another origin can neither read, nor name a type, nor use PUT or DELETE. */
+    @Test
+    void aBrowserThatAsksForAnotherOriginGetsNoPermission() {
+        HttpResponse<String> answer = registry.with("Origin", "http://alias")
+                .with("Access-Control-Request-Method", "POST")
+                .exchange("OPTIONS", "/subjects/neighbour/versions", "");
+
+        assertThat(answer.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
     }
 
     @Test
