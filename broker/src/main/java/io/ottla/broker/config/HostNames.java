@@ -24,7 +24,8 @@ public final class HostNames {
                 .map(entry -> entry.strip().toLowerCase(Locale.ROOT))
                 .filter(entry -> !entry.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
-        if (entries.stream().map(KnownHosts::nameIn).anyMatch(name -> name.isEmpty())) {
+        // A method reference would load KnownHosts at every start, even without entries.
+        if (entries.stream().anyMatch(entry -> KnownHosts.nameIn(entry).isEmpty())) {
             throw SettingsException.wrong(
                     KnownHosts.KEY,
                     text,
