@@ -2,7 +2,7 @@ package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.BufferRecords;

@@ -1,6 +1,6 @@
 package io.ottla.broker.net;
 
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.io.EncodedMessage;
 import io.ottla.wire.io.WireWriter;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.netty.channel.ChannelProgressivePromise;
 import io.netty.channel.ChannelPromise;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.frame.FrameAssembler;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.io.EncodedMessage;
 import io.ottla.wire.io.WireWriter;

@@ -2,7 +2,7 @@ package io.ottla.broker.net;
 
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 

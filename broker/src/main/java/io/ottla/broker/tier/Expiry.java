@@ -1,7 +1,7 @@
 package io.ottla.broker.tier;
 
 import io.ottla.storage.log.LogConfig;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.Erasure;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteListing;

@@ -1,6 +1,6 @@
 package io.ottla.broker.tier;
 
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemoteSpan;

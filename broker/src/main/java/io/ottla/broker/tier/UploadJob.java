@@ -2,8 +2,8 @@ package io.ottla.broker.tier;
 
 import io.ottla.broker.shard.Waiting;
 import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.log.ClosedSegment;
-import io.ottla.storage.log.SegmentUpload;
+import io.ottla.storage.log.tier.ClosedSegment;
+import io.ottla.storage.log.tier.SegmentUpload;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.JoinedIndexes;

@@ -2,9 +2,9 @@ package io.ottla.broker.tier;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.ClosedSegment;
-import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.TierConfig;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.tier.ClosedSegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,10 +1,10 @@
 package io.ottla.broker.tier;
 
 import io.ottla.controller.decide.Ids;
-import io.ottla.storage.log.ClosedSegment;
-import io.ottla.storage.log.LogTier;
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.SegmentUpload;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.tier.ClosedSegment;
+import io.ottla.storage.log.tier.LogTier;
+import io.ottla.storage.log.tier.SegmentUpload;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;

@@ -1,6 +1,6 @@
 package io.ottla.broker.api;
 
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.EventLoop;
 import io.ottla.broker.dispatch.MessageResponse;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.CreateTopicsResponse;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.netty.handler.stream.ChunkedWriteHandler;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;

@@ -8,7 +8,7 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsLibrary;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
 import io.ottla.storage.disk.FileDisk;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

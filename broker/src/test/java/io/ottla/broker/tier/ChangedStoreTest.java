@@ -2,7 +2,7 @@ package io.ottla.broker.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.log.LogTier;
+import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;

@@ -7,7 +7,7 @@ import io.ottla.broker.tier.export.ExportGuard;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.dirs.KafkaBarrier;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.budget.StateBudget;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.object.StoreSettings;

@@ -9,7 +9,7 @@
  * </ul>
  *
  * <p>{@link io.ottla.storage.compaction.Compaction} reads and writes the files, on a cleaner thread. The log's own
- * thread replaces the segments, in {@code io.ottla.storage.log.LogCompactor}.
+ * thread replaces the segments, in {@code io.ottla.storage.log.compact.LogCompactor}.
  *
  * <pre>
  *   0 ........... firstDirtyOffset ........ firstUncleanableOffset ..... active segment

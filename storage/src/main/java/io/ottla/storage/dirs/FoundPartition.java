@@ -2,12 +2,12 @@ package io.ottla.storage.dirs;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.ExpectedLog;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogConfig;
-import io.ottla.storage.log.LogRecovery;
-import io.ottla.storage.log.RecoveredLog;
-import io.ottla.storage.log.RecoveryRequest;
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.io.Uuid;

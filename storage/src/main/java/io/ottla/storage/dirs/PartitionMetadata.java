@@ -3,7 +3,7 @@ package io.ottla.storage.dirs;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -50,7 +50,7 @@ public record CutFile(
                 Reason.valueOf(parts.group(6).toUpperCase(Locale.ROOT))));
     }
 
-    CutFile with(Reason other) {
+    public CutFile with(Reason other) {
         return new CutFile(firstOffset, cutMs, endOffset, highWatermark, committedEpoch, other);
     }
 
@@ -74,7 +74,7 @@ public record CutFile(
      * True after a week, or sooner if the topic promises that old or deleted records are gone by then. The files of a
      * repair outlast tombstones, since they may be the last copy of their records until it ends.
      */
-    boolean isExpired(LogConfig config, long logStartOffset, long nowMs) {
+    public boolean isExpired(LogConfig config, long logStartOffset, long nowMs) {
         long keptMs = WEEK_MS;
         if (config.cleanup().deletes() && config.retention().retentionMs() >= 0) {
             keptMs = Math.min(keptMs, config.retention().retentionMs());

@@ -18,20 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the records that {@link LogRecovery} removes from a damaged log. Producers may have got an acknowledgement for
+ * Keeps the records that {@code LogRecovery} removes from a damaged log. Producers may have got an acknowledgement for
  * these records. They are kept in files whose names end with {@code .cut-<time>}. The files stay in the partition's
  * folder until the partition is deleted. A warning names each file. Each recovery uses its own instance.
  */
-final class CutRecords {
+public final class CutRecords {
     private static final Logger LOG = LoggerFactory.getLogger(CutRecords.class);
     private static final int BLOCK_BYTES = 256 * 1024;
-    static final String MARK = ".cut-";
+    public static final String MARK = ".cut-";
 
     private final Disk disk;
     private final Path folder;
     private final long nowMs;
 
-    CutRecords(Disk disk, Path folder, long nowMs) {
+    public CutRecords(Disk disk, Path folder, long nowMs) {
         this.disk = disk;
         this.folder = folder;
         this.nowMs = nowMs;
@@ -42,7 +42,7 @@ final class CutRecords {
      *
      * @param keepCopy true to copy the bytes to a {@code .cut-<time>} file first. An unfinished append needs no copy
      */
-    void cutOff(LogSegment segment, SegmentEnd end, boolean keepCopy) throws IOException {
+    public void cutOff(LogSegment segment, SegmentEnd end, boolean keepCopy) throws IOException {
         String copied = "";
         if (keepCopy) {
             Path kept = pathOf(end.nextOffset());
@@ -68,12 +68,12 @@ final class CutRecords {
     }
 
     /** The source of a copy. */
-    interface Source {
+    public interface Source {
         int read(long position, ByteBuffer block) throws IOException;
     }
 
     /** Writes {@code bytes} bytes of {@code source} to a new file, and syncs it. */
-    static void copy(Disk disk, Path kept, long bytes, Source source) throws IOException {
+    public static void copy(Disk disk, Path kept, long bytes, Source source) throws IOException {
         requireRoom(disk, kept.getParent(), bytes);
         try (DiskFile copy = disk.open(kept, Disk.Mode.CREATE)) {
             ByteBuffer block = ByteBuffer.allocate((int) Math.min(BLOCK_BYTES, bytes));
@@ -96,7 +96,7 @@ final class CutRecords {
     }
 
     /** Fails if the copy would fill up the disk. */
-    static void requireRoom(Disk disk, Path folder, long bytes) throws IOException {
+    public static void requireRoom(Disk disk, Path folder, long bytes) throws IOException {
         Disk.Space space = disk.space(folder);
         if (space.usableBytes() - SpaceReserve.DEFAULT.lastBytesOf(space.totalBytes()) < bytes) {
             throw new DiskFullException(folder + " has no room to keep " + bytes + " bytes of records", null);
@@ -104,7 +104,7 @@ final class CutRecords {
     }
 
     /** Takes a whole segment out of the log, by renaming its {@code .log} file. */
-    void takeOut(LogSegment segment) throws IOException {
+    public void takeOut(LogSegment segment) throws IOException {
         segment.close();
         Path file = folder.resolve(SegmentFileName.of(segment.baseOffset(), Kind.LOG));
         Path kept = pathOf(segment.baseOffset());
@@ -118,7 +118,7 @@ final class CutRecords {
      * @throws StorageFailure when they cannot be written, or cannot be read because too many files are open
      * @throws UncheckedIOException when they cannot be read for another reason
      */
-    static void copyAll(Disk disk, Path from, Path to) {
+    public static void copyAll(Disk disk, Path from, Path to) {
         for (String name : namesIn(disk, from)) {
             Path target = to.resolve(name);
             try (DiskFile source = disk.open(from.resolve(name), Disk.Mode.READ)) {

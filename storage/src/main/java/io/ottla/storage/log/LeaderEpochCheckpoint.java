@@ -13,7 +13,7 @@ public final class LeaderEpochCheckpoint {
 
     private LeaderEpochCheckpoint() {}
 
-    static ByteBuffer encode(List<EpochEntry> entries) {
+    public static ByteBuffer encode(List<EpochEntry> entries) {
         return CheckpointText.format(entries.stream()
                 .map(entry -> entry.epoch() + " " + entry.startOffset())
                 .toList());

@@ -2,7 +2,7 @@ package io.ottla.storage.log;
 
 import java.util.List;
 
-/** The state of a {@link LogHealth} at one moment, for other threads and for the disk. */
+/** The state of a {@code LogHealth} at one moment, for other threads and for the disk. */
 public record LogCondition(LogTrust trust, List<OffsetRange> damage) {
     public static final LogCondition SOUND = new LogCondition(LogTrust.SURE, List.of());
 

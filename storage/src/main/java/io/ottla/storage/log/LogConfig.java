@@ -64,7 +64,7 @@ public record LogConfig(
      * The maximum age of the active segment. In a compacted topic it is limited by {@code max.compaction.lag.ms},
      * because active segments are not compacted (KIP-354).
      */
-    long segmentMsMax() {
+    public long segmentMsMax() {
         boolean lagLimited = cleanup.compacts() && compaction.maxLagMs() > 0;
         return lagLimited ? Math.min(compaction.maxLagMs(), segments.ms()) : segments.ms();
     }

@@ -27,7 +27,7 @@ public record SpaceReserve(OptionalLong givenBytes) {
      * The last part of the reserve, which coordinators may not fill either. It is left to the metadata log, checkpoints
      * and indexes. Its size is a quarter of the reserve, or of the default reserve if that is smaller.
      */
-    long lastBytesOf(long totalBytes) {
+    public long lastBytesOf(long totalBytes) {
         return Math.min(bytesOf(totalBytes), Math.min(SHARE_BYTES_MAX, totalBytes / SHARE)) / LAST_SHARE;
     }
 }

@@ -2,7 +2,7 @@ package io.ottla.storage.remote;
 
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.epoch.LeaderEpochCache;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.List;
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;

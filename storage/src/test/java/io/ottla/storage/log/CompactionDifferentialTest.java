@@ -3,6 +3,9 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.testkit.Seeded;

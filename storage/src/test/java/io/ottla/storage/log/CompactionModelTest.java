@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;

@@ -2,6 +2,11 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.append.AppendRequest;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.batch.BatchBuilder;

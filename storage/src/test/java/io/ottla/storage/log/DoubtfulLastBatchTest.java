@@ -2,6 +2,10 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import java.io.IOException;

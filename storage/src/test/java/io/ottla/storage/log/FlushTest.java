@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.flush.FlushTask;
 import io.ottla.storage.producer.AppendOrigin;
 import java.io.IOException;
 import java.util.Optional;

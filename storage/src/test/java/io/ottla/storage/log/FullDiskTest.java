@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.flush.FlushTask;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.batch.BatchBuilder;

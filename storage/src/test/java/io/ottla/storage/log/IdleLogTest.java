@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

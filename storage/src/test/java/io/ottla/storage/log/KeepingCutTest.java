@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.producer.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,6 +2,10 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.partition.LogCopy;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;

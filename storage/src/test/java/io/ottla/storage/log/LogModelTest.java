@@ -3,6 +3,10 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;

@@ -2,6 +2,8 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.ReadResult;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a log deletes its old segments. */

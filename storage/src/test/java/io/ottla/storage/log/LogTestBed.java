@@ -6,6 +6,19 @@ import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.read.TimestampSearch;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.FilePool;
@@ -30,21 +43,21 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A test bed with one log, on a simulated or a real disk. It fills the log, reads it back and restarts it. */
-final class LogTestBed {
+public final class LogTestBed {
     static final Path LOG_DIR = Path.of("/data").toAbsolutePath();
     static final TopicPartition PARTITION = new TopicPartition("t", 0);
     /** Compaction leaves a compressed batch unchanged if it is larger than this after unpacking. */
     static final int UNPACKED_BYTES_MAX = 100_000;
 
     final Map<String, String> configs = new LinkedHashMap<>();
-    final Path folder;
-    Disk disk;
-    PendingDeletions deletions = new PendingDeletions();
+    public final Path folder;
+    public Disk disk;
+    public PendingDeletions deletions = new PendingDeletions();
     StateBudget budget = StateBudget.unlimited();
-    FilePool files;
-    PartitionLog log;
-    long nowMs = 1_000_000;
-    final AtomicLong latestExpiryMs = new AtomicLong(Long.MAX_VALUE);
+    public FilePool files;
+    public PartitionLog log;
+    public long nowMs = 1_000_000;
+    public final AtomicLong latestExpiryMs = new AtomicLong(Long.MAX_VALUE);
     OptionalLong cleanedOffset = OptionalLong.empty();
 
     LogTestBed(Disk disk, Path logDir) {
@@ -59,25 +72,25 @@ final class LogTestBed {
     }
 
     /** A log on a simulated disk. */
-    static LogTestBed simulated(long seed) {
+    public static LogTestBed simulated(long seed) {
         return new LogTestBed(new SimulatedDisk(seed), LOG_DIR);
     }
 
-    LogTestBed with(String name, Object value) {
+    public LogTestBed with(String name, Object value) {
         configs.put(name, value.toString());
         return this;
     }
 
-    SimulatedDisk simulatedDisk() {
+    public SimulatedDisk simulatedDisk() {
         return (SimulatedDisk) disk;
     }
 
-    LogConfig config() {
+    public LogConfig config() {
         return LogConfig.of(configs);
     }
 
     /** Opens a new log. */
-    LogTestBed open() {
+    public LogTestBed open() {
         return open(0, 0, true);
     }
 
@@ -85,7 +98,7 @@ final class LogTestBed {
         return own(recover(logStartOffset, recoveryPoint, clean));
     }
 
-    RecoveredLog recover(long logStartOffset, long recoveryPoint, boolean clean) {
+    public RecoveredLog recover(long logStartOffset, long recoveryPoint, boolean clean) {
         return LogRecovery.recover(
                 disk,
                 new RecoveryRequest(
@@ -115,7 +128,7 @@ final class LogTestBed {
     }
 
     /** Closes the log cleanly and opens it again. */
-    LogTestBed restart() {
+    public LogTestBed restart() {
         long start = log.logStartOffset();
         long end = log.logEndOffset();
         cleanedOffset = log.compactor().cleanedOffset();
@@ -124,13 +137,13 @@ final class LogTestBed {
     }
 
     /** Stages and writes one batch; returns the offset of its first record. */
-    long append(String... values) {
+    public long append(String... values) {
         StageResult result = stage(batch(values));
         log.write();
         return ((StageResult.Appended) result).firstOffset();
     }
 
-    StageResult stage(ByteBuffer batch) {
+    public StageResult stage(ByteBuffer batch) {
         return stage(batch, AppendOrigin.CLIENT);
     }
 
@@ -139,11 +152,11 @@ final class LogTestBed {
     }
 
     /** A batch with a record for each value, with the current time. */
-    ByteBuffer batch(String... values) {
+    public ByteBuffer batch(String... values) {
         return builder(values).build();
     }
 
-    BatchBuilder builder(String... values) {
+    public BatchBuilder builder(String... values) {
         BatchBuilder builder = new BatchBuilder();
         for (String value : values) {
             builder.append(nowMs, null, value.getBytes(StandardCharsets.UTF_8));
@@ -170,7 +183,7 @@ final class LogTestBed {
     }
 
     /** All values from {@code offset} to the log's end, by offset. */
-    Map<Long, String> readAll(long offset) {
+    public Map<Long, String> readAll(long offset) {
         Map<Long, String> values = new LinkedHashMap<>();
         long next = offset;
         while (next < log.logEndOffset()) {
@@ -245,7 +258,7 @@ final class LogTestBed {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    StageResult append(BatchBuilder batch) {
+    public StageResult append(BatchBuilder batch) {
         StageResult result = stage(batch.build());
         log.write();
         return result;

@@ -3,6 +3,8 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.TimestampSearch;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.RecordBatch;

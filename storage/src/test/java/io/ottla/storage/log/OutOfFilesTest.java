@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.producer.ProducerSettings;
 import java.util.ArrayList;
 import java.util.List;

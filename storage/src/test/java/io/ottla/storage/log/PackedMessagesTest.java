@@ -6,6 +6,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.read.FoundOffset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.CorruptLogException;
 import java.io.IOException;
 import java.util.Map;

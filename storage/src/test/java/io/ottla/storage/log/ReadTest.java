@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchRecord;
 import java.io.ByteArrayOutputStream;

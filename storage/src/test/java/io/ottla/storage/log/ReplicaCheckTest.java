@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.read.ColdRead;
 import io.ottla.storage.producer.AppendOrigin;
 import java.io.IOException;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.log.environment.PendingDeletions;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;

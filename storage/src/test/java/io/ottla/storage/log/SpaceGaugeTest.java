@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.environment.SpaceGauge;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

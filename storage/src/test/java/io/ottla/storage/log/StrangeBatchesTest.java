@@ -2,6 +2,9 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.BatchAdmission;
 import io.ottla.wire.batch.BatchBuilder;

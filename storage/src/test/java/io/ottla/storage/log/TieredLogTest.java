@@ -8,6 +8,13 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.cut.CutTask;
+import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.Leftovers;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -325,8 +332,6 @@ class TieredLogTest {
         assertThatThrownBy(() -> bed.open(0, 0, false)).isInstanceOf(StorageFailure.class);
         bed.simulatedDisk().heal();
 
-        LeftoverFiles leftovers = new LeftoverFiles(bed.disk, bed.folder);
-
-        assertThat(leftovers.clear(bed.disk.list(bed.folder)).vanished()).isEmpty();
+        assertThat(Leftovers.vanishedIn(bed.disk, bed.folder)).isEmpty();
     }
 }

@@ -3,6 +3,9 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;

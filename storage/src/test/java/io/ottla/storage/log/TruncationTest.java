@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.append.StageResult;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

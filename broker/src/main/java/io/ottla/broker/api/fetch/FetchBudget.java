@@ -1,6 +1,6 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.storage.log.AtLeast;
+import io.ottla.storage.log.read.AtLeast;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.fetchsession.FetchedPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;

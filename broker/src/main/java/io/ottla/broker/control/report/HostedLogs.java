@@ -9,7 +9,7 @@ import io.ottla.controller.decide.election.LogSummary;
 import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -13,7 +13,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.compaction.IoBudget;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.ottla.broker.shard.Timers;
 import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
-import io.ottla.storage.log.CompactionTask;
+import io.ottla.storage.log.compact.CompactionTask;
 import io.ottla.storage.segment.CorruptLogException;
 import java.util.List;
 import java.util.Optional;

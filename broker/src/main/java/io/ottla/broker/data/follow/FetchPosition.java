@@ -1,7 +1,7 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 
 /**
  * The state of a follower's log, as the follower tells it to the leader in a fetch request.

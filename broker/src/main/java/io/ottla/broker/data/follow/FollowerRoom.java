@@ -3,9 +3,9 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.CutTask;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.cut.CutTask;
 import io.ottla.wire.batch.RecordBatch;
 
 /**

@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.compaction.CompactionConfig;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.function.BooleanSupplier;
 
 /** Gives each {@link GapPermit} of a shard its facts, and reports the logs that are stale. Owned by the shard. */

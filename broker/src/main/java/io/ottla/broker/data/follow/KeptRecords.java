@@ -5,7 +5,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CutFile;
-import io.ottla.storage.log.CutTask;
+import io.ottla.storage.log.cut.CutTask;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.epoch.LeaderEpochCache;
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.StageResult;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.LegacyBatch;

@@ -8,7 +8,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.LogPast;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;

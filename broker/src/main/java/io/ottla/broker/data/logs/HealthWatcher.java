@@ -9,8 +9,8 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FolderLedger;
 import io.ottla.storage.log.LogCondition;
-import io.ottla.storage.log.LogHealth;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.state.LogHealth;
 
 /**
  * Marks a log as sure when its replica is in sync, and passes each change of a log's health to the {@link Ledgers}.

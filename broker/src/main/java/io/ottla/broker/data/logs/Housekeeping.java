@@ -7,7 +7,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
-import io.ottla.storage.log.PendingDeletions;
+import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.producer.ProducerSettings;
 import java.util.Map;
 import java.util.Queue;

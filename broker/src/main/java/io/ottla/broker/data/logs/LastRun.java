@@ -6,8 +6,8 @@ import io.ottla.storage.dirs.FolderLedger;
 import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.ExpectedLog;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.recovery.ExpectedLog;
 import java.util.Optional;
 
 /** The way in which the broker's last registered run has left a data folder, as far as a start can tell. */

@@ -2,8 +2,8 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.LogDirs;
-import io.ottla.storage.log.LogEnvironment;
-import io.ottla.storage.log.PendingDeletions;
+import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.segment.FilePool;
 import java.util.random.RandomGenerator;
 

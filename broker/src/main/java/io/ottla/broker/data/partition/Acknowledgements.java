@@ -1,8 +1,8 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.FlushGate;
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.StageResult;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.StageResult;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.RecordFault;

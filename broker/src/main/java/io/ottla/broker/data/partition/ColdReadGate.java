@@ -2,11 +2,11 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.ColdRead;
-import io.ottla.storage.log.ColdReads;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.ColdRead;
+import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;

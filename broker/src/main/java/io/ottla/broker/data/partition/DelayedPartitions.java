@@ -3,7 +3,7 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import io.ottla.storage.Moment;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.HashMap;
 import java.util.List;

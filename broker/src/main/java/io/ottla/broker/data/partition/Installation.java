@@ -2,7 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.RecoveredLog;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 

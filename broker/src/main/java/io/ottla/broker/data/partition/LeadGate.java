@@ -1,6 +1,6 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 
 /** Keeps a broker from leading a partition whose log is not ready for it. Called on the partition's shard. */
 @FunctionalInterface

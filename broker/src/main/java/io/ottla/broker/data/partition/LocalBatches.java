@@ -1,10 +1,10 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.AtLeast;
-import io.ottla.storage.log.BatchWalk;
-import io.ottla.storage.log.LogSlice;
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.ReadResult;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.BatchWalk;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchOutline;
 import java.util.List;

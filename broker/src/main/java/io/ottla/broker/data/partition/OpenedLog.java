@@ -1,6 +1,6 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.RecoveredLog;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.wire.io.Uuid;
 
 /**

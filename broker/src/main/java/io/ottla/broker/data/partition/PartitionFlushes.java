@@ -1,8 +1,8 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.FlushTask;
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.flush.FlushTask;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.BackgroundWrites;
+import io.ottla.storage.log.append.BackgroundWrites;
 import io.ottla.storage.segment.BackgroundWrite;
 import java.util.HashMap;
 import java.util.Map;

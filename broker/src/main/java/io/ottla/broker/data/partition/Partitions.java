@@ -7,7 +7,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.LogEnvironment;
+import io.ottla.storage.log.environment.LogEnvironment;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.FoundOffset;
-import io.ottla.storage.log.TimestampSearch;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
 
 /** Leads the readers of one shard to the tier that has their records. Owned by the shard. */
@@ -36,7 +36,7 @@ public final class RecordSources {
                 : Arrival.of(new LocalBatches(partition.log(), offset, partition.bound(isolation)));
     }
 
-    /** Like {@link io.ottla.storage.log.OffsetSearch#firstAtOrAfter}, in both tiers. */
+    /** Like {@link io.ottla.storage.log.read.OffsetSearch#firstAtOrAfter}, in both tiers. */
     public Arrival<TimestampSearch> firstAtOrAfter(Partition partition, long timestampMs, long fromOffset) {
         long startOffset = Math.max(fromOffset, partition.log().logStartOffset());
         return isRemote(partition, startOffset)
@@ -44,7 +44,7 @@ public final class RecordSources {
                 : Arrival.of(partition.log().search().firstAtOrAfter(timestampMs, startOffset));
     }
 
-    /** Like {@link io.ottla.storage.log.OffsetSearch#maxTimestamp}, in both tiers. */
+    /** Like {@link io.ottla.storage.log.read.OffsetSearch#maxTimestamp}, in both tiers. */
     public Arrival<Optional<FoundOffset>> maxTimestamp(Partition partition) {
         Optional<FoundOffset> local = partition.log().search().maxTimestamp();
         return isRemote(partition, partition.log().logStartOffset())

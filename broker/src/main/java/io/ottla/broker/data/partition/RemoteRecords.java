@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.FoundOffset;
-import io.ottla.storage.log.TimestampSearch;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
 
 /**

@@ -6,7 +6,7 @@ import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;

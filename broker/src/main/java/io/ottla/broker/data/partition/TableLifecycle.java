@@ -2,7 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;

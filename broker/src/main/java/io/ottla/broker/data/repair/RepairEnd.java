@@ -3,7 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 
 /**
  * Reads from the leader the committed records that a repair would cut off. The metadata cannot tell that the leader

@@ -10,7 +10,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

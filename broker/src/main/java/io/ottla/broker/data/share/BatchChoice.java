@@ -3,7 +3,7 @@ package io.ottla.broker.data.share;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.share.flight.BatchTaker;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchOutline;
 import java.util.List;

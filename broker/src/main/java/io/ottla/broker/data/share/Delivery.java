@@ -1,7 +1,7 @@
 package io.ottla.broker.data.share;
 
 import io.ottla.controller.decide.ApiError;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Records;

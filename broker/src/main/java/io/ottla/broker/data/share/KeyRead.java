@@ -7,7 +7,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.data.share.order.KeyScan;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.share.flight.Demand;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.FileBudget;
 
 /** The room that is left in the response to one fetch. */

@@ -12,7 +12,7 @@ import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
 import io.ottla.storage.epoch.EpochEndOffset;
-import io.ottla.storage.log.TimestampSearch;
+import io.ottla.storage.log.read.TimestampSearch;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

@@ -9,7 +9,7 @@ import io.ottla.broker.data.share.flight.Selection;
 import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.FileBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;

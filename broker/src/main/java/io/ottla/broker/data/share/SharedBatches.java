@@ -4,7 +4,7 @@ import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RecordSources;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 
 /** A partition's batches from {@code startOffset} on, as a share group with these settings reads them. */
 record SharedBatches(Partition partition, Batches batches, long startOffset, QueueSettings settings) {

@@ -2,9 +2,9 @@ package io.ottla.broker.mirror.copy;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.mirror.report.StopReason;
-import io.ottla.storage.log.AtLeast;
-import io.ottla.storage.log.LogSlice;
-import io.ottla.storage.log.StageResult;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.batch.BatchBuilder;

@@ -8,7 +8,7 @@ import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.BackgroundWrites;
+import io.ottla.storage.log.append.BackgroundWrites;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;

@@ -4,7 +4,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;

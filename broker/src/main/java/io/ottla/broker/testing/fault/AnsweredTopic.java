@@ -1,6 +1,6 @@
 package io.ottla.broker.testing.fault;
 
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;

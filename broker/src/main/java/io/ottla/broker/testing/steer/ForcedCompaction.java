@@ -7,9 +7,9 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
-import io.ottla.storage.log.CompactionTask;
 import io.ottla.storage.log.LogConfig;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Map;
 import java.util.Optional;
 

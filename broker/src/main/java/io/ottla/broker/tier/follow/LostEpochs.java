@@ -7,7 +7,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.LogPast;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.ottla.broker.tier.follow;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.tier.follow.LeaderQuestions.Place;
 import io.ottla.storage.log.LogPast;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemoteSegment;

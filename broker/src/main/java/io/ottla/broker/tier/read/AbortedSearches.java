@@ -2,7 +2,7 @@ package io.ottla.broker.tier.read;
 
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.RemoteSegment;

@@ -1,6 +1,6 @@
 package io.ottla.broker.tier.read;
 
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.segment.BatchOutline;
 import io.ottla.storage.segment.LegacyMessage;

@@ -1,9 +1,9 @@
 package io.ottla.broker.tier.read;
 
 import io.ottla.broker.data.partition.Batches;
-import io.ottla.storage.log.AtLeast;
-import io.ottla.storage.log.LogSlice;
-import io.ottla.storage.log.ReadResult;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchOutline;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RemoteRecords;
-import io.ottla.storage.log.FoundOffset;
-import io.ottla.storage.log.TimestampSearch;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
 
 /** The remote records of one shard, which owns it. */

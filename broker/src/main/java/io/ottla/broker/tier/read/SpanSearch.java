@@ -1,7 +1,7 @@
 package io.ottla.broker.tier.read;
 
 import io.ottla.storage.Moment;
-import io.ottla.storage.log.FoundOffset;
+import io.ottla.storage.log.read.FoundOffset;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.RemoteSpan;
 import io.ottla.storage.segment.IndexLayout;

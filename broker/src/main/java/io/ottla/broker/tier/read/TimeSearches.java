@@ -2,8 +2,8 @@ package io.ottla.broker.tier.read;
 
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.storage.log.FoundOffset;
-import io.ottla.storage.log.TimestampSearch;
+import io.ottla.storage.log.read.FoundOffset;
+import io.ottla.storage.log.read.TimestampSearch;
 import io.ottla.storage.remote.RemoteSpan;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Uuid;

@@ -10,7 +10,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.record.metadata.PartitionRecord;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.tier.read.RemoteSide;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.BufferRecords;

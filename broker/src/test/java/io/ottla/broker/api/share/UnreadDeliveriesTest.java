@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.storage.log.AtLeast;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.Uuid;

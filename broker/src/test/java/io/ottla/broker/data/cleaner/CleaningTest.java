@@ -8,7 +8,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.LogCompactor;
+import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.BufferRecords;

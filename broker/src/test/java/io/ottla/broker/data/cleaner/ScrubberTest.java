@@ -7,7 +7,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse.EpochEndOffset;
 import io.ottla.wire.message.FetchResponse.PartitionData;

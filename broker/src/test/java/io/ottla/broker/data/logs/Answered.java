@@ -1,7 +1,7 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.dispatch.Responder;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.WireWriter;
 import java.nio.ByteBuffer;

@@ -7,17 +7,17 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.ExpectedLog;
-import io.ottla.storage.log.ExpectedLog.Evidence;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogConfig;
-import io.ottla.storage.log.LogEnvironment;
-import io.ottla.storage.log.LogRecovery;
-import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.PendingDeletions;
-import io.ottla.storage.log.RecoveredLog;
-import io.ottla.storage.log.RecoveryRequest;
+import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.FilePool;
@@ -177,7 +177,7 @@ class LossTableTest {
             RecoveryRequest request = new RecoveryRequest(
                     PARTITION, FOLDER, LogConfig.of(configs), ProducerSettings.DEFAULTS, checkpoint, isStopped, 0);
             ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, 0, evidence, false);
-            try (LogLines lines = new LogLines(LogRecovery.class.getPackageName())) {
+            try (LogLines lines = new LogLines("io.ottla.storage.log")) {
                 RecoveredLog log =
                         LogRecovery.recover(disk, request, hasOtherReplicas ? Optional.of(expected) : Optional.empty());
                 StringJoiner verdict = new StringJoiner(" ")

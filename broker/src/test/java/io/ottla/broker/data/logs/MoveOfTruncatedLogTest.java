@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import java.nio.file.Path;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.ottla.broker.coordinator.runtime.DiaryTopic;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;

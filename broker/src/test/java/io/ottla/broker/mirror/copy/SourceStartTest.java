@@ -6,7 +6,7 @@ import io.ottla.broker.api.MirroredTopic;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.RecordBatch;

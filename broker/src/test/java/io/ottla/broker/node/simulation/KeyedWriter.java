@@ -6,7 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;

@@ -6,7 +6,7 @@ import io.ottla.broker.data.logs.ReplicaMoves;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.batch.BatchBuilder;

@@ -2,7 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;

@@ -1,6 +1,6 @@
 package io.ottla.broker.node.simulation;
 
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Records;

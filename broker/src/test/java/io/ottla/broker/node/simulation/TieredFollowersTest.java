@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.storage.epoch.EpochEntry;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;

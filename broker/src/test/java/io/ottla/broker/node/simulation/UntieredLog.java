@@ -2,9 +2,9 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.storage.log.AtLeast;
-import io.ottla.storage.log.LogSlice;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.batch.RecordBatch;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.decide.token.CreateDelegationToken;
 import io.ottla.controller.image.SecurityImage.DelegationToken;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -7,7 +7,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ReadRoom;

@@ -6,7 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.RemoteCatalog;

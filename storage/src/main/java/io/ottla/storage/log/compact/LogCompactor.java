@@ -1,0 +1,292 @@
+package io.ottla.storage.log.compact;
+
+import io.ottla.storage.compaction.Compaction;
+import io.ottla.storage.compaction.DirtyRange;
+import io.ottla.storage.compaction.LastRecords;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.read.LogReader;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.segment.SegmentFileName.Stage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The part of compaction that runs on the log's thread. Decides when to compact the log, and replaces old segments by
+ * compacted segments. A cleaner thread writes the compacted segments.
+ *
+ * <p>How a segment {@code x} is replaced:
+ *
+ * <pre>
+ *   1  x.log.cleaned → x.log.swap, and its indexes
+ *   2  the replaced segments → .deleted
+ *   3  x.log.swap → x.log, and its indexes
+ * </pre>
+ *
+ * <p>After a crash in step 1 or earlier, the restart deletes the new files. After a later crash, the restart finishes
+ * the replacement. This is also true for a power failure, because file systems keep the order of renames.
+ */
+public final class LogCompactor {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
+    private static final long PAUSE_MS = 30_000;
+    private static final List<Kind> FILES =
+            List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);
+
+    private final LogState log;
+    private final LogFlusher flusher;
+    private final LogReader reader;
+    private final LogGuard guard;
+    private OptionalLong cleanedOffset;
+    private long awaitedOffset = Long.MAX_VALUE;
+    private CompactionTask running;
+    private boolean uncleanable;
+    private boolean paused;
+    private long pausedMs;
+
+    public LogCompactor(
+            LogState log, LogFlusher flusher, LogReader reader, LogGuard guard, OptionalLong cleanedOffset) {
+        this.log = log;
+        this.flusher = flusher;
+        this.reader = reader;
+        this.guard = guard;
+        this.cleanedOffset = cleanedOffset;
+    }
+
+    /** The log is compacted up to this offset; empty when it never was. Goes into {@code cleaner-offset-checkpoint}. */
+    public OptionalLong cleanedOffset() {
+        return cleanedOffset;
+    }
+
+    /** True if a damaged batch was found, so that the log is not compacted any more. */
+    public boolean isUncleanable() {
+        return uncleanable;
+    }
+
+    public boolean isRunning() {
+        return running != null;
+    }
+
+    /**
+     * The part of the log to compact, if {@code min.cleanable.dirty.ratio} or {@code max.compaction.lag.ms} make it
+     * due.
+     */
+    public Optional<DirtyRange> due(long nowMs) {
+        return dirtyRange(nowMs)
+                .filter(dirty -> dirty.isDue(log.config.compaction().minCleanableRatio()));
+    }
+
+    /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
+    public Optional<DirtyRange> dirtyRange(long nowMs) {
+        return guard.runRepeatable("checking if compaction is due for", () -> findDirtyRange(nowMs));
+    }
+
+    /**
+     * Compaction stops before records that a crash could still lose, before held ones, and before open transactions. For example, the old
+     * record of a key must stay until the new record is on disk.
+     */
+    private long limitOffset() {
+        return Math.min(log.heldOffset, Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
+    }
+
+    private Optional<DirtyRange> findDirtyRange(long nowMs) throws IOException {
+        if (!log.config.cleanup().compacts() || uncleanable || running != null || log.segments.count() < 2) {
+            return Optional.empty();
+        }
+        if (awaitsRepair() || isPaused(nowMs) || log.space.isShort(nowMs)) {
+            return Optional.empty();
+        }
+        return Optional.of(DirtyRange.of(
+                log.segments.all(),
+                new DirtyRange.Bounds(log.logStartOffset, limitOffset(), log.logEndOffset, cleanedOffset),
+                log.config.compaction(),
+                log.environment.expiryMs(nowMs)));
+    }
+
+    /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
+    private boolean awaitsRepair() {
+        return log.health.isRepairable() && log.health.isDamaged();
+    }
+
+    /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
+    private boolean isPaused(long nowMs) {
+        paused &= nowMs >= pausedMs && nowMs - pausedMs < PAUSE_MS;
+        return paused;
+    }
+
+    /** Makes the next compactions keep the tombstones and markers from {@code offset} on, which a follower lacks. */
+    public void keepForFollowersFrom(long offset) {
+        awaitedOffset = offset;
+    }
+
+    /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
+    public CompactionTask begin(DirtyRange range, Compaction.Tools tools, long nowMs) {
+        return guard.runRepeatable(
+                "compacting", () -> createTask(range, tools, nowMs, log.environment.expiryMs(nowMs)));
+    }
+
+    /** Like {@link #begin}, but acts as if it were {@code timeMs}, whatever the clocks say. */
+    public CompactionTask beginAsOf(DirtyRange range, Compaction.Tools tools, long timeMs) {
+        return guard.runRepeatable("compacting", () -> createTask(range, tools, timeMs, timeMs));
+    }
+
+    private CompactionTask createTask(DirtyRange range, Compaction.Tools tools, long nowMs, long expiryMs)
+            throws IOException {
+        List<LogSegment> segments = log.segments.all().stream()
+                .filter(segment -> segment.baseOffset() < range.firstUncleanableOffset())
+                .toList();
+        List<SegmentFacts> facts = segments.stream().map(LogSegment::facts).toList();
+        Compaction.Plan plan = new Compaction.Plan(
+                log.folder,
+                facts,
+                range,
+                log.logStartOffset,
+                log.highWatermark,
+                reader.aborted(segments.getFirst().baseOffset(), range.firstUncleanableOffset()),
+                new LastRecords(log.producers.snapshot()),
+                new Compaction.Rules(
+                        log.config.compaction().deleteRetentionMs(),
+                        log.config.segments().bytes(),
+                        log.config.segments().indexBytes(),
+                        log.config.segments().indexIntervalBytes()),
+                nowMs,
+                expiryMs,
+                awaitedOffset);
+        Compaction compaction = new Compaction(plan, tools, log.environment.random());
+        running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
+        return running;
+    }
+
+    /** Applies the result of a step. Returns true if the task has another step. */
+    public boolean take(CompactionTask task, CompactionTask.Step step, long nowMs) {
+        return guard.runBeside("compacting", () -> apply(task, step, nowMs));
+    }
+
+    private boolean apply(CompactionTask task, CompactionTask.Step step, long nowMs) throws IOException {
+        switch (step) {
+            case CompactionTask.Step.Swap swap -> {
+                if (isStillWanted(task, swap.group())) {
+                    swap(swap.group(), nowMs);
+                } else {
+                    discard(swap.group());
+                    task.cancel();
+                }
+                return true;
+            }
+            case CompactionTask.Step.Done done -> {
+                if (!task.isCancelled()) {
+                    cleanedOffset = OptionalLong.of(done.cleanedOffset());
+                    LOG.info("Compacted {} up to offset {}: {}", log.partition, done.cleanedOffset(), done.count());
+                }
+            }
+            case CompactionTask.Step.Cancelled cancelled ->
+                LOG.info(
+                        "Cancelled the compaction of {}: the log has changed or is being moved, or the broker stops",
+                        log.partition);
+            case CompactionTask.Step.Full full -> {
+                paused = true;
+                pausedMs = nowMs;
+                LOG.warn(
+                        "Could not compact {} for lack of disk space, memory or open files. Trying again in {} ms: {}",
+                        log.partition,
+                        PAUSE_MS,
+                        full.full().getMessage());
+            }
+            case CompactionTask.Step.Damaged damaged -> {
+                uncleanable = true;
+                LOG.error(
+                        "{} is damaged and will not be compacted until it is repaired, or until a restart: {}",
+                        log.partition,
+                        damaged.damage().getMessage(),
+                        damaged.damage() instanceof CorruptLogException ? null : damaged.damage());
+            }
+        }
+        running = running == task ? null : running;
+        return false;
+    }
+
+    /** Called when the log is truncated. Cancels a running compaction, since it may use the removed records. */
+    public void noteTruncated(long endOffset) {
+        cancel();
+        // The damage may be gone with the records.
+        uncleanable = false;
+        if (cleanedOffset.isPresent()) {
+            cleanedOffset = OptionalLong.of(Math.min(cleanedOffset.getAsLong(), endOffset));
+        }
+    }
+
+    /** Asks a running compaction to end soon. */
+    public void cancel() {
+        if (running != null) {
+            running.cancel();
+        }
+    }
+
+    private boolean isStillWanted(CompactionTask task, Compaction.CleanedGroup group) {
+        if (task.isCancelled() || running != task || awaitsRepair()) {
+            return false;
+        }
+        for (SegmentFacts replaced : group.replaced()) {
+            int index = log.segments.floor(replaced.baseOffset());
+            if (index < 0
+                    || index >= log.segments.count() - 1
+                    || !task.segments().contains(log.segments.get(index))
+                    || log.segments.get(index).sizeBytes() != replaced.sizeBytes()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void swap(Compaction.CleanedGroup group, long nowMs) throws IOException {
+        SegmentFacts cleaned = group.cleaned();
+        int first = log.segments.floor(cleaned.baseOffset());
+        List<LogSegment> old = List.copyOf(
+                log.segments.all().subList(first, first + group.replaced().size()));
+        log.ownFiles.beforeRemoval();
+        rename(cleaned, Stage.CLEANED, Stage.SWAP);
+        List<Path> deleted = new ArrayList<>();
+        for (LogSegment segment : old) {
+            deleted.addAll(segment.markDeleted());
+            if (segment.baseOffset() != cleaned.baseOffset()) {
+                deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
+            }
+        }
+        rename(cleaned, Stage.SWAP, Stage.LIVE);
+        LogSegment replacement = new LogSegment(
+                log.environment.files(), log.folder, cleaned, old.getLast().createdMs(), 0);
+        log.segments.replace(first, old.size(), replacement);
+        log.noteNamesChanged();
+        log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config.fileDeleteDelayMs());
+        reader.forget();
+        log.ownFiles.afterChange();
+    }
+
+    private void rename(SegmentFacts segment, Stage from, Stage to) throws IOException {
+        for (Kind kind : FILES) {
+            if (kind != Kind.TRANSACTION_INDEX || segment.abortedEntries() > 0) {
+                log.environment.disk().rename(path(segment, kind, from), path(segment, kind, to));
+            }
+        }
+    }
+
+    private void discard(Compaction.CleanedGroup group) throws IOException {
+        for (Kind kind : FILES) {
+            log.environment.disk().delete(path(group.cleaned(), kind, Stage.CLEANED));
+        }
+    }
+
+    private Path path(SegmentFacts segment, Kind kind, Stage stage) {
+        return log.folder.resolve(SegmentFileName.of(segment.baseOffset(), kind, stage));
+    }
+}

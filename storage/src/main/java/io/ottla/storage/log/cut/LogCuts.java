@@ -1,0 +1,284 @@
+package io.ottla.storage.log.cut;
+
+import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.BatchPlace;
+import io.ottla.storage.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Truncates a follower's log, and keeps the removed records in {@link CutFile}s. Used by the log's thread.
+ *
+ * <pre>
+ *   1  begin          lists the pieces, and changes nothing
+ *   2  CutTask.run    another thread copies the end of the segment in which the log is cut
+ *   3  finish         renames the later segments, the last one first, and then the copy
+ *   4                 syncs the names, and truncates
+ * </pre>
+ *
+ * <p>After a crash at any point, the log has no gap, and each record is in the log, in a cut file, or in both.
+ */
+public final class LogCuts {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
+
+    private final PartitionLog owner;
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogTruncation truncation;
+
+    public LogCuts(PartitionLog owner, LogState log, LogGuard guard, LogTruncation truncation) {
+        this.owner = owner;
+        this.log = log;
+        this.guard = guard;
+        this.truncation = truncation;
+    }
+
+    /** The files of earlier cuts. The list is immutable. */
+    public List<CutFile> files() {
+        return log.cutFiles;
+    }
+
+    /**
+     * The offset from which a repair copies the log again: the start of the first damaged segment. A compacted log is
+     * copied whole, and so is a stale one, which has no damage. Otherwise it could keep a record whose tombstone the
+     * leader has already removed.
+     */
+    public long repairOffset() {
+        int index = log.health.isDamaged()
+                ? log.segments.floor(log.health.damage().getFirst().fromOffset())
+                : 0;
+        return index <= 0 || isCompacted()
+                ? log.localStartOffset()
+                : Math.max(log.logStartOffset, log.segments.get(index).baseOffset());
+    }
+
+    private boolean isCompacted() {
+        return log.config.cleanup().compacts()
+                || owner.compactor().cleanedOffset().isPresent();
+    }
+
+    /** Begins to remove the records from {@code offset} on, which is below the log's end. */
+    public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
+        owner.write();
+        owner.compactor().cancel();
+        // The time makes the names unique, even if the clock was set back.
+        long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
+        return guard.runRepeatable(
+                "truncating",
+                () -> plan(
+                        isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset) : startOfGap(offset),
+                        reason,
+                        cutMs));
+    }
+
+    /**
+     * True if the records to cut may have replaced earlier ones, here or in the log that they were copied from. The
+     * new leader still has the earlier ones, so all is copied again.
+     */
+    private boolean isCompactedBeyond(long offset) {
+        return owner.compactor().cleanedOffset().orElse(offset) > offset
+                || (isCompacted() && offset < log.highWatermark);
+    }
+
+    /**
+     * Lowers a cut that falls into a batch, or into a gap before a batch whose offset may be damaged. The log would end
+     * with offsets that have no records, and the follower might never fetch them.
+     */
+    private long startOfGap(long offset) throws IOException {
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        long floor = Math.max(segment.baseOffset(), log.logStartOffset);
+        Optional<BatchPlace> next = isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
+        if (next.isEmpty() || next.get().lastOffset() < offset) {
+            return offset;
+        }
+        if (next.get().baseOffset() < offset) {
+            return Math.max(floor, next.get().baseOffset());
+        }
+        long[] end = {floor};
+        segment.forEachBatch(floor, offset, (in, batch, position) -> end[0] = batch.nextOffset());
+        return end[0];
+    }
+
+    private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
+        boolean isWhole = removesAll(offset, reason);
+        int committedEpoch =
+                log.epochs.at(log.highWatermark - 1).orElse(log.epochs.latest().orElse(0));
+        List<CutTask.Piece> pieces = new ArrayList<>();
+        for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
+            LogSegment segment = log.segments.get(i);
+            long from = isWhole ? segment.baseOffset() : Math.max(offset, segment.baseOffset());
+            int position = from == segment.baseOffset() ? 0 : segment.positionOf(from);
+            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark, committedEpoch, reason);
+            if (file.offsets() > 0) {
+                pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
+            }
+        }
+        return new CutTask(log.folder, offset, reason, pieces, owner.coldReads().rewrites());
+    }
+
+    private boolean removesAll(long offset, CutFile.Reason reason) {
+        return offset < log.segments.first().baseOffset()
+                || (reason == CutFile.Reason.REPAIR && offset <= log.localStartOffset());
+    }
+
+    /** False if the log has changed since the task began. The caller then calls {@link #cancel}. */
+    public boolean isCurrent(CutTask task) {
+        List<CutTask.Piece> pieces = task.pieces();
+        long endOffset = pieces.isEmpty()
+                ? log.segments.first().baseOffset()
+                : pieces.getLast().file().endOffset();
+        return task.folder().equals(log.folder)
+                && task.rewrites() == owner.coldReads().rewrites()
+                && !owner.hasStaged()
+                && endOffset == log.logEndOffset
+                && pieces.stream()
+                        .allMatch(piece ->
+                                piece.baseOffset() >= log.segments.first().baseOffset());
+    }
+
+    /** Cuts the log after the task has run. The caller must store the recovery point before it appends again. */
+    public void finish(CutTask task, long nowMs) {
+        Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
+        guard.run("truncating", () -> {
+            log.ownFiles.beforeRemoval();
+            truncation.dropEmptyEnd(nowMs);
+            for (CutTask.Piece piece : task.pieces().reversed()) {
+                keep(task, piece);
+            }
+            log.environment.disk().forceDirectory(log.folder);
+            return null;
+        });
+        if (removesAll(task.offset(), task.reason())) {
+            owner.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset), nowMs);
+        } else {
+            owner.truncateTo(task.offset(), nowMs);
+        }
+    }
+
+    private void keep(CutTask task, CutTask.Piece piece) throws IOException {
+        Disk disk = log.environment.disk();
+        Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
+        if (!piece.isWholeSegment() || disk.exists(source)) {
+            rename(source, piece.file());
+        }
+        if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
+            log.segments.get(log.segments.floor(piece.baseOffset())).beginAnew();
+        }
+    }
+
+    private void rename(Path source, CutFile file) throws IOException {
+        log.environment.disk().rename(source, log.folder.resolve(file.name()));
+        log.cutFiles = Stream.concat(files().stream(), Stream.of(file)).toList();
+    }
+
+    /** Deletes the copy that a task has made, and leaves the log as it is. */
+    public void cancel(CutTask task, long nowMs) {
+        task.pieces().stream()
+                .filter(piece -> !piece.isWholeSegment())
+                .forEach(piece -> delete(task.copyOf(piece), nowMs));
+    }
+
+    /** True if files of a repair wait for {@link #endRepair}. */
+    public boolean awaitsRepair() {
+        return files().stream().anyMatch(LogCuts::isOfRepair);
+    }
+
+    /**
+     * Deletes the files of repairs if the log has their committed records again, and returns true. Otherwise, they
+     * become files of diverged records. Call it when the replica is back in sync.
+     */
+    public boolean endRepair(long nowMs) {
+        // The first file goes last, or a crash in between would look like an interrupted cut.
+        List<CutFile> ofRepairs = files().stream()
+                .filter(LogCuts::isOfRepair)
+                .sorted(Comparator.comparingLong(CutFile::firstOffset).reversed())
+                .toList();
+        boolean isComplete = ofRepairs.stream().allMatch(this::hasCommittedRecordsOf);
+        ofRepairs.forEach(isComplete ? file -> delete(file, nowMs) : this::keepAsDiverged);
+        return isComplete;
+    }
+
+    /** Two logs that have the same leader epoch at an offset are equal up to that offset. */
+    private boolean hasCommittedRecordsOf(CutFile file) {
+        long last = file.highWatermark() - 1;
+        if (last < log.logStartOffset || last >= log.logEndOffset) {
+            return last < log.logStartOffset;
+        }
+        int epoch = log.epochs.at(last).orElse(-1);
+        // A copy never learns of an epoch whose batches were all removed by compaction.
+        return epoch == file.committedEpoch() || (epoch < file.committedEpoch() && !hasBatchWith(last));
+    }
+
+    private boolean hasBatchWith(long offset) {
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        return guard.runRepeatable("reading", () -> segment.find(offset))
+                .filter(batch -> batch.baseOffset() <= offset)
+                .isPresent();
+    }
+
+    private void keepAsDiverged(CutFile file) {
+        CutFile diverged = file.with(CutFile.Reason.DIVERGED);
+        Path path = log.folder.resolve(file.name());
+        guard.runRepeatable("renaming", () -> {
+            // An operator may have removed the file.
+            if (log.environment.disk().exists(path)) {
+                rename(path, diverged);
+            }
+            return null;
+        });
+        forget(file);
+    }
+
+    private static boolean isOfRepair(CutFile file) {
+        return file.reason() == CutFile.Reason.REPAIR;
+    }
+
+    /** Notes damage if a crash has left the first segments of a log that was to be copied whole. */
+    public void noteInterruptedRepair() {
+        boolean hasOldStart = files().stream()
+                .filter(LogCuts::isOfRepair)
+                .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
+        if (isCompacted() && awaitsRepair() && hasOldStart) {
+            log.health.noteDamage(log.localStartOffset(), log.logEndOffset);
+        }
+    }
+
+    /** Deletes the files whose time is over, and forgets those that an operator has removed. */
+    void expire(long nowMs) {
+        for (CutFile file : files()) {
+            Path path = log.folder.resolve(file.name());
+            if (file.isExpired(log.config, log.logStartOffset, log.environment.expiryMs(nowMs))) {
+                LOG.info("Deleting {}: the time to keep its records is over", path);
+                delete(file, nowMs);
+            } else if (!guard.runRepeatable(
+                    "reading", () -> log.environment.disk().exists(path))) {
+                forget(file);
+            }
+        }
+    }
+
+    private void delete(CutFile file, long nowMs) {
+        delete(log.folder.resolve(file.name()), nowMs);
+        forget(file);
+    }
+
+    private void delete(Path path, long nowMs) {
+        log.environment.deletions().add(log.logDir(), List.of(path), nowMs, 0);
+    }
+
+    private void forget(CutFile file) {
+        log.cutFiles = files().stream().filter(other -> !other.equals(file)).toList();
+    }
+}

@@ -1,0 +1,200 @@
+package io.ottla.storage.log.cut;
+
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.TierConfig;
+import io.ottla.storage.log.append.LogAppender;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.ProducerReplay;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.retention.Retention;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the oldest segments of a log. A tiered log deletes only those that are uploaded or lie before its start, and
+ * keeps its start. Made for one round, on the log's thread.
+ */
+public final class LogRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+
+    private final PartitionLog owner;
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogAppender appender;
+    private final LogFlusher flusher;
+    private final LogTruncation truncation;
+
+    /** The choice of the segments that a log without a bucket deletes. */
+    private interface Choice {
+        int count() throws IOException;
+    }
+
+    public LogRetention(
+            PartitionLog owner,
+            LogState log,
+            LogGuard guard,
+            LogAppender appender,
+            LogFlusher flusher,
+            LogTruncation truncation) {
+        this.owner = owner;
+        this.log = log;
+        this.guard = guard;
+        this.appender = appender;
+        this.flusher = flusher;
+        this.truncation = truncation;
+    }
+
+    /**
+     * Deletes what {@code retention.ms}, {@code retention.bytes} and the log's start allow. Starts a new segment if all
+     * segments have to be deleted. Returns the number of deleted segments.
+     */
+    public int apply(long nowMs) {
+        return run(() -> expired(nowMs), nowMs);
+    }
+
+    /** Like {@link #apply}, but leaves the log's start where it is. A follower gives up only what its leader has. */
+    public int applyAsFollower(long nowMs) {
+        return run(() -> closedBeforeStart(nowMs), nowMs);
+    }
+
+    /** True if a closed segment lies wholly before the log's start. */
+    public boolean hasSegmentBeforeStart() {
+        return log.segments.floor(log.logStartOffset) > 0;
+    }
+
+    /** Batches that wait for a slow disk stay staged, even after a shortage. */
+    private int run(Choice choice, long nowMs) {
+        owner.cuts().expire(nowMs);
+        if (owner.compactor().isRunning()) {
+            // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
+            // compaction, retention is applied again.
+            return 0;
+        }
+        owner.forgetReads();
+        String doing = "deleting old segments of";
+        if (appender.writer().background() != null) {
+            return guard.runRepeatable(doing, () -> delete(choice, nowMs));
+        }
+        return guard.runOrTakeBack(doing, () -> {
+            appender.write();
+            return delete(choice, nowMs);
+        });
+    }
+
+    private int delete(Choice choice, long nowMs) throws IOException {
+        TierConfig tier = log.config.tier();
+        boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
+        return usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
+    }
+
+    /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
+    private int closedBeforeStart(long nowMs) throws IOException {
+        LogSegment active = log.segments.active();
+        if (log.logStartOffset > active.baseOffset() && active.sizeBytes() > 0) {
+            appender.rollAtEnd(nowMs);
+        }
+        return Math.max(0, log.segments.floor(log.logStartOffset));
+    }
+
+    private int expired(long nowMs) throws IOException {
+        Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
+        int count = count(log, retention, nowMs);
+        return count > 0 && log.health.isRepairable() ? confirmed(count, retention, nowMs) : count;
+    }
+
+    private int deleteRecords(int wanted, long nowMs) throws IOException {
+        int count = wanted == log.segments.count() && !appender.rollAtEnd(nowMs) ? wanted - 1 : wanted;
+        if (count > 0) {
+            truncation.startAt(log.segments.get(count).baseOffset());
+            truncation.deleteFirst(count, nowMs);
+        }
+        return count;
+    }
+
+    /**
+     * Checks the segments that would go only for their age. Followers take over the log's start, so a fault of this
+     * disk would delete records on all replicas.
+     */
+    private int confirmed(int count, Retention retention, long nowMs) throws IOException {
+        int atAnyAge = count(log, new Retention(-1, retention.retentionBytes()), nowMs);
+        for (int i = atAnyAge; i < count; i++) {
+            try {
+                log.segments.get(i).confirmNewest(log.endOfSegment(i), nowMs);
+            } catch (NoSuchFileException | CorruptLogException unreadable) {
+                LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
+            }
+        }
+        int expired = count(log, retention, nowMs);
+        // Missing records may be as young as the segment after them.
+        boolean endsInHole = expired > atAnyAge
+                && expired < log.segments.count()
+                && log.segments.get(expired).sizeBytes() > 0
+                && log.health.damage().stream().anyMatch(range -> range.contains(log.endOfSegment(expired - 1) - 1));
+        return endsInHole ? expired - 1 : expired;
+    }
+
+    private int freeDisk(long nowMs) throws IOException {
+        int expired = expiredLocally(log, nowMs);
+        // Below the recovery point, the segments' leader epochs are on disk.
+        int dispensable = Math.max(
+                0,
+                log.segments.floor(Math.max(log.logStartOffset, Math.min(log.tieredOffset, flusher.recoveryPoint()))));
+        int count = Math.min(expired, dispensable);
+        boolean isActiveNext = expired == log.segments.count() && count == expired - 1;
+        if (count > 0) {
+            secureSnapshot(log.segments.get(count).baseOffset());
+            truncation.deleteFirst(count, nowMs);
+        }
+        // Only closed segments are uploaded, and an idle log has no append that would close one.
+        LogSegment active = log.segments.active();
+        if (active.sizeBytes() > 0
+                && (isActiveNext || nowMs - active.createdMs() > log.config.segmentMsMax() - active.rollJitterMs())) {
+            appender.rollAtEnd(nowMs);
+        }
+        return count;
+    }
+
+    /** The first segment's snapshot alone tells a recovery where the transactions began that reach into this segment. */
+    private void secureSnapshot(long offset) throws IOException {
+        if (offset <= log.logStartOffset) {
+            return;
+        }
+        ProducerSnapshot producers = ProducerReplay.stateAt(log, offset);
+        if (log.snapshots.has(offset)) {
+            log.snapshots.force(offset);
+        } else {
+            log.snapshots.replace(offset, producers);
+        }
+    }
+
+    /** The number of oldest segments that a tiered log gives up once they are uploaded. Damaged ones go early. */
+    public static int expiredLocally(LogState log, long nowMs) throws IOException {
+        int expired = count(log, log.config.tier().localRetention(), nowMs);
+        int committed = log.segments.floor(limitOf(log));
+        for (OffsetRange damage : log.health.damage()) {
+            int throughDamage = log.segments.floor(damage.toOffset() - 1) + 1;
+            if (throughDamage <= committed && log.endOfSegment(throughDamage - 1) <= log.tieredOffset) {
+                expired = Math.max(expired, throughDamage);
+            }
+        }
+        return expired;
+    }
+
+    private static int count(LogState log, Retention retention, long nowMs) throws IOException {
+        return retention.count(
+                log.segments.all(),
+                new Retention.Bounds(log.logStartOffset, limitOf(log), log.logEndOffset),
+                log.environment.expiryMs(nowMs));
+    }
+
+    private static long limitOf(LogState log) {
+        return Math.min(log.highWatermark, Math.max(log.heldOffset, log.logStartOffset));
+    }
+}

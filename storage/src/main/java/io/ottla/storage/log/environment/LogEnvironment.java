@@ -1,0 +1,102 @@
+package io.ottla.storage.log.environment;
+
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.SpaceReserve;
+import io.ottla.storage.segment.FilePool;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/** The resources that all logs of one thread share: open files, memory and disk space. Used by that thread only. */
+public final class LogEnvironment {
+    private static final long CACHED_BYTES = 1L << 30;
+
+    private final FilePool files;
+    private final PendingDeletions deletions;
+    private final RandomGenerator random;
+    private final SpaceReserve reserve;
+    private final StateBudget budget;
+    private final AppendMemory appends = new AppendMemory();
+    private final CacheClock cacheClock;
+    /** The space of the data folders. Each gauge is created when a log first needs it. */
+    private final Map<Path, SpaceGauge> gauges = new HashMap<>();
+
+    private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
+    private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
+
+    /** An environment with defaults for the reserve and the size of the page cache. */
+    public LogEnvironment(FilePool files, PendingDeletions deletions, RandomGenerator random) {
+        this(files, deletions, random, SpaceReserve.DEFAULT, CACHED_BYTES, StateBudget.unlimited());
+    }
+
+    /**
+     * @param deletions gets the files that are to be deleted later
+     * @param random generates each segment's jitter ({@code segment.jitter.ms})
+     * @param reserve how much disk space is kept free of records
+     * @param cachedBytes how much data of these logs the kernel can keep in memory
+     * @param budget the node's budget for state, such as the producers of these logs
+     */
+    public LogEnvironment(
+            FilePool files,
+            PendingDeletions deletions,
+            RandomGenerator random,
+            SpaceReserve reserve,
+            long cachedBytes,
+            StateBudget budget) {
+        this.budget = budget;
+        this.files = files;
+        this.deletions = deletions;
+        this.random = random;
+        this.reserve = reserve;
+        this.cacheClock = new CacheClock(cachedBytes);
+    }
+
+    public FilePool files() {
+        return files;
+    }
+
+    public PendingDeletions deletions() {
+        return deletions;
+    }
+
+    public Disk disk() {
+        return files.disk();
+    }
+
+    public RandomGenerator random() {
+        return random;
+    }
+
+    public StateBudget budget() {
+        return budget;
+    }
+
+    /** Keeps the logs from deleting by a later time than {@code latestMs} gives, whatever time they are called with. */
+    public void expireBy(LongSupplier latestMs) {
+        latestExpiryMs = latestMs;
+    }
+
+    /** The time by which records and files are old enough to go. */
+    public long expiryMs(long nowMs) {
+        return Math.min(nowMs, latestExpiryMs.getAsLong());
+    }
+
+    public AppendMemory appends() {
+        return appends;
+    }
+
+    public LastWrites lastWrites() {
+        return lastWrites;
+    }
+
+    public CacheClock cacheClock() {
+        return cacheClock;
+    }
+
+    public SpaceGauge gaugeOf(Path logDir) {
+        return gauges.computeIfAbsent(logDir, folder -> new SpaceGauge(disk(), folder, reserve));
+    }
+}

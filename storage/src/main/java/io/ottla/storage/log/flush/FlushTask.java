@@ -1,0 +1,152 @@
+package io.ottla.storage.log.flush;
+
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.log.LeaderEpochCheckpoint;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.PinnedFile;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Forces a log to disk up to an offset. The log's owner creates the task, any thread may {@link #run} it, and the owner
+ * then calls {@code PartitionLog.completeFlush}. A log has only one flush at a time.
+ */
+public final class FlushTask {
+    /**
+     * The folder entries and small files to force. The files of records and indexes are not among them.
+     *
+     * @param changed whether the entries of the partition's folder have changed
+     * @param folderToo whether to force the entry of the partition's folder in its data folder
+     * @param epochs the new content of {@code leader-epoch-checkpoint}; empty when it has not changed
+     * @param smallFiles producer snapshots and {@code partition.metadata}
+     */
+    record Names(
+            Path logDir,
+            Path folder,
+            boolean changed,
+            boolean folderToo,
+            Optional<List<EpochEntry>> epochs,
+            List<Path> smallFiles) {}
+
+    private final Disk disk;
+    private final Names names;
+    private final List<PinnedFile> files;
+    private final long upToOffset;
+    /** The number of truncations before this flush. If the log is truncated later, the flush does not count. */
+    private final long generation;
+
+    private boolean done;
+    private ShortageException postponed;
+
+    FlushTask(Disk disk, Names names, List<PinnedFile> files, long upToOffset, long generation) {
+        this.disk = disk;
+        this.names = names;
+        this.files = List.copyOf(files);
+        this.upToOffset = upToOffset;
+        this.generation = generation;
+    }
+
+    /** Records below this offset are on disk once this has run. */
+    public long upToOffset() {
+        return upToOffset;
+    }
+
+    /**
+     * Forces the files, and waits for the disk. A log that was deleted meanwhile is no error. If the disk is full or
+     * too many files are open, the task {@link #isPostponed is postponed}. The next flush then does the rest.
+     *
+     * @throws StorageFailure when the disk refuses
+     */
+    public void run() {
+        try {
+            forceRecords();
+            for (Path file : names.smallFiles()) {
+                force(file);
+            }
+            if (names.epochs().isPresent()) {
+                writeEpochs(names.epochs().get());
+            } else if (names.changed()) {
+                disk.forceDirectory(names.folder());
+            }
+            if (names.folderToo()) {
+                disk.forceDirectory(names.logDir());
+            }
+            done = postponed == null;
+        } catch (NoSuchFileException deletedMeanwhile) {
+            done = false;
+        } catch (ShortageException shortage) {
+            postponed = shortage;
+        } catch (IOException refused) {
+            throw new StorageFailure(
+                    names.logDir(), "flushing " + names.folder().getFileName(), refused);
+        } finally {
+            files.forEach(PinnedFile::unpin);
+        }
+    }
+
+    /**
+     * Writes {@code leader-epoch-checkpoint}, and forces the entries of the partition's folder. If the disk has no room
+     * for the file, the entries are forced all the same.
+     */
+    private void writeEpochs(List<EpochEntry> epochs) throws IOException {
+        try {
+            Path file = names.folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
+            AtomicFile.replace(disk, file, LeaderEpochCheckpoint.encode(epochs));
+        } catch (DiskFullException full) {
+            postponed = full;
+            disk.forceDirectory(names.folder());
+        }
+    }
+
+    /**
+     * Any error here is final. After a failed fsync, the kernel may drop the data and report success at the next try.
+     */
+    private void forceRecords() {
+        try {
+            for (PinnedFile file : files) {
+                file.file().force();
+            }
+        } catch (IOException refused) {
+            throw new StorageFailure(
+                    names.logDir(), "flushing " + names.folder().getFileName(), refused);
+        }
+    }
+
+    private void force(Path path) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
+            file.force();
+        } catch (NoSuchFileException deletedMeanwhile) {
+            // The snapshot was deleted with its segment, and is not needed.
+        }
+    }
+
+    long generation() {
+        return generation;
+    }
+
+    boolean isDone() {
+        return done;
+    }
+
+    /** True if the flush is incomplete because of a shortage and has to be repeated later. */
+    public boolean isPostponed() {
+        return postponed != null;
+    }
+
+    /** The shortage; null when there was none. */
+    public ShortageException postponedFor() {
+        return postponed;
+    }
+
+    Names names() {
+        return names;
+    }
+}

@@ -1,0 +1,521 @@
+package io.ottla.storage.log.partition;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.log.LogConfig;
+import io.ottla.storage.log.LogPast;
+import io.ottla.storage.log.append.AppendRequest;
+import io.ottla.storage.log.append.BackgroundWrites;
+import io.ottla.storage.log.append.LogAppender;
+import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.compact.LogCompactor;
+import io.ottla.storage.log.cut.LogCuts;
+import io.ottla.storage.log.cut.LogRetention;
+import io.ottla.storage.log.cut.LogTruncation;
+import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.environment.SpaceGauge;
+import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.read.AtLeast;
+import io.ottla.storage.log.read.BatchWalk;
+import io.ottla.storage.log.read.ColdReads;
+import io.ottla.storage.log.read.LogReader;
+import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.log.read.OffsetSearch;
+import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.state.LogEpochs;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.RecoveredLog;
+import io.ottla.storage.log.tier.LogTier;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.storage.producer.ProducerStateTable;
+import io.ottla.storage.segment.AbortedTransaction;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The log of one partition. One thread owns it and calls all methods. They wait for no other, except for {@link #writes}.
+ *
+ * <p>Appending, reading, flushing and truncating are methods of this class. Other jobs have a class each:
+ * {@link #epochs}, {@link #search}, {@link #compactor}, {@link #coldReads}, {@link #producers}, {@link #tier}.
+ *
+ * <p>The methods throw:
+ *
+ * <ul>
+ *   <li>{@code Shortage}: the disk is full, or no more files can be opened. The log is unchanged and can be used.
+ *   <li>{@code StorageFailure}: the disk failed. Every later call throws it again, and the caller takes the data folder
+ *       offline.
+ *   <li>{@link io.ottla.storage.segment.CorruptLogException}: a batch on disk is damaged. Only this partition is
+ *       affected.
+ *   <li>{@link io.ottla.storage.BrokenInvariantException}: an error in this code was noticed before it could damage the
+ *       log. The caller takes the partition offline.
+ * </ul>
+ */
+public final class PartitionLog {
+    /** The file in a partition's folder that holds the topic's id. */
+    public static final String METADATA_FILE_NAME = "partition.metadata";
+
+    /** The {@link #heldOffset} of a log that holds no records back. */
+    public static final long NOTHING_HELD = Long.MAX_VALUE;
+
+    private final LogState log;
+    private final LogFlusher flusher;
+    private final LogAppender appender;
+    private final LogReader reader;
+    private final ColdReads coldReads;
+    private final LogTruncation truncation;
+    private final LogCompactor compactor;
+    private final LogGuard guard;
+
+    /** Takes over a log that recovery has opened. */
+    public PartitionLog(RecoveredLog found, LogConfig config, LogEnvironment environment) {
+        this.log = new LogState(found, config, environment);
+        this.flusher = new LogFlusher(
+                log, found.checkpoint().recoveryPoint(), found.files().recoveredMs());
+        this.appender = new LogAppender(log, flusher);
+        this.reader = new LogReader(log);
+        this.coldReads = new ColdReads(log, flusher);
+        this.truncation = new LogTruncation(log, flusher);
+        this.guard = new LogGuard(log, appender, truncation);
+        this.compactor =
+                new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
+        configure(config);
+        if (!log.cutFiles.isEmpty()) {
+            cuts().noteInterruptedRepair();
+        }
+    }
+
+    // The log and its parts.
+
+    public TopicPartition partition() {
+        return log.partition;
+    }
+
+    /** The partition's folder. */
+    public Path folder() {
+        return log.folder;
+    }
+
+    /** Replaces the configuration. A log that is no longer tiered gives up its records in the bucket. */
+    public void configure(LogConfig config) {
+        log.config = config;
+        if (!config.tier().isEnabled()) {
+            log.tieredOffset = LogTier.UNKNOWN;
+            truncation.startAt(log.localStartOffset());
+        }
+    }
+
+    public int segmentCount() {
+        return log.segments.count();
+    }
+
+    /** Bytes in all {@code .log} files. */
+    public long sizeBytes() {
+        return log.segments.sizeBytes();
+    }
+
+    /** The state of the log's producers and their transactions. Staging a batch updates it. */
+    public ProducerStateTable producers() {
+        return log.producers;
+    }
+
+    /** Tells if the data folder has room. Check this before staging records of clients or coordinators. */
+    public SpaceGauge space() {
+        return log.space;
+    }
+
+    public LogEpochs epochs() {
+        return log.epochs;
+    }
+
+    public LogHealth health() {
+        return log.health;
+    }
+
+    public OffsetSearch search() {
+        return new OffsetSearch(log, guard);
+    }
+
+    public BatchWalk walk() {
+        return new BatchWalk(log, guard);
+    }
+
+    /** Truncates the log without losing the records. */
+    public LogCuts cuts() {
+        return new LogCuts(this, log, guard, truncation);
+    }
+
+    public LogTier tier() {
+        return new LogTier(this, log, guard);
+    }
+
+    public BackgroundWrites writes() {
+        return new BackgroundWrites(log, appender.writer());
+    }
+
+    public LogCompactor compactor() {
+        return compactor;
+    }
+
+    /** Tells if a {@link #read} would wait for the disk. */
+    public ColdReads coldReads() {
+        return coldReads;
+    }
+
+    // Offsets.
+
+    /** The first offset that may be read. */
+    public long logStartOffset() {
+        return log.logStartOffset;
+    }
+
+    /** The log's start. If a damaged log without tiering has lost its oldest segments, the offset after them. */
+    public long firstStoredOffset() {
+        return log.health.isDamaged() && !log.config.tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset;
+    }
+
+    /** The end of the written log. Staged batches count only for {@link #stagedEndOffset}. */
+    public long logEndOffset() {
+        return log.logEndOffset;
+    }
+
+    public long stagedEndOffset() {
+        return appender.stagedEndOffset();
+    }
+
+    /** After a restart, this is the log's local start until {@link #updateHighWatermark} is called. */
+    public long highWatermark() {
+        return log.highWatermark;
+    }
+
+    /** Sets the high watermark, limited to the log's local start and end; returns the new value. */
+    public long updateHighWatermark(long highWatermark) {
+        log.highWatermark = Math.clamp(highWatermark, log.localStartOffset(), log.logEndOffset);
+        log.producers.highWatermarkAdvanced(log.highWatermark);
+        return log.highWatermark;
+    }
+
+    /** The high watermark, or the start of the first open transaction if that is lower. */
+    public long lastStableOffset() {
+        return guard.lastStableOffset();
+    }
+
+    /** The first offset that consumers may not read yet, though it may be committed. Never below the log's start. */
+    public long heldOffset() {
+        return Math.max(log.heldOffset, log.logStartOffset);
+    }
+
+    /** Sets the {@link #heldOffset}. Retention and compaction stop there. */
+    public void holdFrom(long offset) {
+        log.heldOffset = offset;
+    }
+
+    /** Records below this offset are on disk. Goes into {@code recovery-point-offset-checkpoint}. */
+    public long recoveryPoint() {
+        return flusher.recoveryPoint();
+    }
+
+    /** The end offset of an epoch, or of the largest known epoch before it. */
+    public EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
+        return log.epochs.endOf(leaderEpoch, log.logEndOffset);
+    }
+
+    // Appending.
+
+    /**
+     * Checks one batch, gives it its offsets and stamps them into {@code batch}. {@link #write} appends the batch to
+     * the file. Until then, the buffer must not be changed, and no client may be told of the batch. The write moves the
+     * buffer's position to its limit.
+     *
+     * <p>The CRC is not checked, because the caller checks it when a batch arrives. If the batch needs a new segment,
+     * this method first writes all staged batches. If the batch ends a transaction, this method writes it together with
+     * all staged batches. Both wait if the last write was one of the {@link #writes} in the background.
+     *
+     * @param batch one batch of format v2, from the buffer's position to its limit
+     * @throws Shortage when staged batches could not be written; no batch is staged any more
+     */
+    public StageResult stage(ByteBuffer batch, AppendRequest request) {
+        guard.begin("appending to");
+        try {
+            return appender.stage(batch, request);
+        } catch (IOException refused) {
+            throw guard.takeBack("appending to", refused);
+        }
+    }
+
+    /** Stages a batch that is no transaction marker and needs no verification of its transaction. */
+    public StageResult stage(ByteBuffer batch, AppendOrigin origin, int leaderEpoch, long nowMs) {
+        return stage(batch, new AppendRequest(origin, leaderEpoch, nowMs));
+    }
+
+    /**
+     * Writes all staged batches. From now on, they can be read, and survive a crash of the process. Only flushed
+     * batches survive a power failure.
+     *
+     * @throws Shortage when the batches could not be written; they are no longer staged
+     */
+    public void write() {
+        guard.begin("appending to");
+        try {
+            appender.write();
+            log.ownFiles.afterChange();
+            log.ownFiles.markStart();
+        } catch (IOException refused) {
+            throw guard.takeBack("appending to", refused);
+        }
+    }
+
+    /** True if batches are staged and not written. */
+    public boolean hasStaged() {
+        return !appender.isEmpty();
+    }
+
+    /** True if the disk has failed, so that the log must not be used any more. */
+    public boolean hasFailed() {
+        return log.hasFailed();
+    }
+
+    /** Closes the active segment, unless it is empty, and starts a new one. */
+    public void roll(long nowMs) {
+        guard.runOrTakeBack("rolling", () -> {
+            appender.write();
+            appender.writer().roll(log.logEndOffset, nowMs);
+            return null;
+        });
+    }
+
+    /** Moves the log's end forward to {@code offset}, leaving a gap without records. */
+    public void skipTo(long offset, long nowMs) {
+        guard.runOrTakeBack("rolling", () -> {
+            appender.skipTo(offset, nowMs);
+            return null;
+        });
+    }
+
+    // Reading.
+
+    /**
+     * The batches from the one that holds {@code startOffset} on, within one segment. Empty when there are none yet.
+     * The caller releases the slice.
+     *
+     * @param upperBoundOffset where the reader has to stop: the high watermark, last stable offset or log end offset
+     */
+    public ReadResult read(long startOffset, int maxBytes, AtLeast atLeast, long upperBoundOffset) {
+        return guard.runRepeatable("reading", () -> reader.read(startOffset, maxBytes, atLeast, upperBoundOffset));
+    }
+
+    /** The aborted transactions whose records a reader of committed records has to skip in {@code slice}. */
+    public List<AbortedTransaction> abortedTransactions(long startOffset, LogSlice slice) {
+        return guard.runRepeatable("reading", () -> reader.abortedIn(startOffset, slice));
+    }
+
+    /** The aborted transactions with records from {@code fromOffset} to {@code toOffset} (exclusive). */
+    public List<AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) {
+        return guard.runRepeatable("reading", () -> reader.aborted(fromOffset, toOffset));
+    }
+
+    /** True if a transaction of {@code slice} may have ended in a lost segment. It would then pass for committed. */
+    public boolean mayLackMarker(long startOffset, LogSlice slice) {
+        return log.health.isDamaged() && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
+    }
+
+    // Flushing.
+
+    /**
+     * Begins a flush if one is due. A flush is due when a segment was closed, or when {@code flush.messages} or {@code
+     * flush.ms} asks for it. The caller runs the flush on another thread and then calls {@link #completeFlush}.
+     */
+    public Optional<FlushTask> dueFlush(long nowMs) {
+        return guard.runRepeatable("flushing", () -> flusher.due(nowMs));
+    }
+
+    /**
+     * Begins a flush of all records below {@code upToOffset}, even if none is due. The caller runs it as for {@link
+     * #dueFlush}. Empty when another flush is running, or when the records are on disk.
+     */
+    public Optional<FlushTask> beginFlush(long upToOffset) {
+        return guard.runRepeatable("flushing", () -> flusher.begin(upToOffset));
+    }
+
+    /** Ends a flush that has run, and moves the recovery point. */
+    public void completeFlush(FlushTask task) {
+        flusher.complete(task);
+    }
+
+    /**
+     * Flushes the whole log on the calling thread. No other flush may be running.
+     *
+     * @throws Shortage when the flush has to be repeated later
+     */
+    public void flush() {
+        beginFlush(log.logEndOffset).ifPresent(this::run);
+    }
+
+    private void run(FlushTask task) {
+        task.run();
+        completeFlush(task);
+        if (task.isPostponed()) {
+            guard.runRepeatable("flushing", () -> {
+                throw task.postponedFor();
+            });
+        }
+    }
+
+    // Removing records.
+
+    /**
+     * Moves the log's start forward to {@code offset}, as DeleteRecords asks. The next retention deletes the segments
+     * before it.
+     *
+     * @return false when the offset is above the high watermark; true also when the log already starts there or later
+     */
+    public boolean advanceLogStartOffset(long offset) {
+        log.checkUsable();
+        if (offset > log.highWatermark) {
+            return false;
+        }
+        truncation.startAt(offset);
+        return true;
+    }
+
+    public void forgetReads() {
+        reader.forget();
+    }
+
+    /** Deletes the oldest segments. */
+    public LogRetention retention() {
+        return new LogRetention(this, log, guard, appender, flusher, truncation);
+    }
+
+    /**
+     * Removes all records from {@code offset} on. This may lower the recovery point. The caller must store the recovery
+     * point before it appends again.
+     */
+    public void truncateTo(long offset, long nowMs) {
+        guard.run("truncating", () -> {
+            appender.write();
+            reader.forget();
+            compactor.noteTruncated(offset);
+            if (offset < log.logEndOffset) {
+                truncation.truncateTo(offset, nowMs);
+            } else {
+                // Forgets an epoch in which this broker became leader, but appended nothing.
+                log.epochs.endAt(log.logEndOffset);
+            }
+            appender.restartAt(log.logEndOffset);
+            return null;
+        });
+    }
+
+    /**
+     * Removes all records; the next one gets {@code offset}. The log's start and the recovery point become {@code
+     * offset}, too. The caller writes them to their checkpoints.
+     */
+    public void truncateFullyAndStartAt(long offset, long nowMs) {
+        restartAt(offset, () -> truncation.restartAt(offset, nowMs));
+    }
+
+    /** Like {@link #truncateFullyAndStartAt}, for a tiered log that is not {@linkplain #isBusy busy}. */
+    public void continueAfter(LogPast past, long nowMs) {
+        guard.runRepeatable("truncating", () -> {
+            truncation.prepare(past, nowMs);
+            return null;
+        });
+        restartAt(past.endOffset(), () -> truncation.continueAfter(past, nowMs));
+    }
+
+    private void restartAt(long offset, LogGuard.Change removal) {
+        reader.forget();
+        compactor.noteTruncated(offset);
+        guard.restart(removal);
+    }
+
+    // Moving to another data folder.
+
+    /** True if another thread works on the log's files: a flush or a compaction. */
+    public boolean isBusy() {
+        return flusher.isRunning() || compactor.isRunning();
+    }
+
+    /** The number of times that records were removed from the log's end. */
+    public long truncations() {
+        return flusher.truncations();
+    }
+
+    /**
+     * Hands this log over to its finished copy in another data folder. The result has the copy's files, and this log's
+     * producers and epochs. This log must not be used afterwards.
+     *
+     * @param folder the copy's folder, which was renamed since the copy was closed
+     * @param cleanedOffset up to where the copy is compacted
+     */
+    public RecoveredLog continuedIn(RecoveredLog copy, Path folder, OptionalLong cleanedOffset) {
+        return log.continuedIn(copy, folder, cleanedOffset);
+    }
+
+    // Closing.
+
+    /**
+     * Begins a clean close: writes everything, with a producer snapshot, so that the next start need not read the log.
+     * The caller runs the returned flush on another thread and then calls {@link #endClose}. Empty when nothing has
+     * changed since the log was opened. The caller then calls {@link #abandon}. No other flush may be running.
+     *
+     * <p>The entry of the partition's folder in its data folder is not flushed. {@code LogDirs.markCleanShutdown}
+     * flushes the entries of all partitions together.
+     *
+     * @throws Shortage when the disk is full or too many files are open. The caller can still flush the records. The
+     *     next start then recovers the log
+     */
+    public Optional<FlushTask> beginClose() {
+        return beginClose(false);
+    }
+
+    private Optional<FlushTask> beginClose(boolean folderToo) {
+        write();
+        return guard.runRepeatable("closing", () -> {
+            if (!log.changed) {
+                return Optional.empty();
+            }
+            log.segments.active().finish();
+            log.ownFiles.atClose();
+            log.writeSnapshotAtEnd();
+            if (!log.producers.isEmpty()) {
+                // An empty snapshot is not flushed. Losing it does no harm.
+                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset));
+            }
+            return Optional.of(flusher.beginLast(folderToo));
+        });
+    }
+
+    /** Closes the log after the flush that {@link #beginClose} returned has run. */
+    public void endClose(FlushTask task) {
+        completeFlush(task);
+        abandon();
+    }
+
+    /**
+     * Closes the log cleanly, on the calling thread.
+     *
+     * @throws Shortage when the log could not be closed; call this method again later
+     */
+    public void close() {
+        beginClose(true).ifPresent(this::run);
+        abandon();
+    }
+
+    /**
+     * Closes all files without writing. Used when there is nothing to write, before the folder is deleted, and after
+     * the data folder has failed.
+     */
+    public void abandon() {
+        compactor.cancel();
+        appender.discard();
+        log.segments.close();
+    }
+}

@@ -1,0 +1,164 @@
+package io.ottla.storage.log.read;
+
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.environment.CacheClock;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.Damage;
+import io.ottla.storage.segment.SegmentCheck;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Keeps the log's thread from waiting for the disk. Before this thread reads old records, another thread runs a {@link
+ * ColdRead}, which brings the records into memory. Owned by the log's thread.
+ */
+public final class ColdReads {
+    /** A read ahead loads enough records for this many reads of the client. */
+    private static final int READS_AHEAD = 8;
+
+    private static final int AHEAD_BYTES_MAX = 8 << 20;
+
+    private final LogState log;
+    private final LogFlusher flusher;
+
+    /** Null until records were sent. */
+    private RepeatedReads repeated;
+
+    public ColdReads(LogState log, LogFlusher flusher) {
+        this.log = log;
+        this.flusher = flusher;
+    }
+
+    /**
+     * Returns the read that another thread must run before the log's thread reads from {@code startOffset} on. Empty
+     * when the records are probably in memory, or when there are none.
+     *
+     * @param maxBytes how much the log's thread will read
+     */
+    public Optional<ColdRead> before(long startOffset, int maxBytes, ColdRead.Check check) {
+        // A reader that allows 0 bytes may still get one batch.
+        int wanted = Math.max(1, maxBytes);
+        if (!isCold(startOffset, wanted)) {
+            return Optional.empty();
+        }
+        return Optional.of(read(startOffset, wanted, Math.min(wanted, AHEAD_BYTES_MAX), check));
+    }
+
+    /**
+     * A read ahead: it brings the client's next records into memory before the client asks for them. Empty until the
+     * client has nearly reached the end of the last cold read. Each read ahead is returned only once.
+     */
+    public Optional<ColdRead> ahead(long startOffset, int maxBytes, ColdRead.Check check) {
+        int wanted = Math.max(1, maxBytes);
+        OptionalLong next = log.cached.next(startOffset, wanted);
+        if (next.isEmpty() || !isCold(next.getAsLong(), wanted)) {
+            return Optional.empty();
+        }
+        int ahead = (int) Math.min((long) READS_AHEAD * wanted, AHEAD_BYTES_MAX);
+        return Optional.of(read(next.getAsLong(), wanted, ahead, check));
+    }
+
+    /** Returns a read of records in the log, cached or not, that only looks for damage. */
+    public ColdRead scrub(long startOffset, int maxBytes) {
+        return read(startOffset, maxBytes, 0, ColdRead.Check.SCRUB);
+    }
+
+    private ColdRead read(long startOffset, int maxBytes, int aheadBytes, ColdRead.Check check) {
+        int index = log.segments.floor(startOffset);
+        long endOffset = log.endOfSegment(index);
+        SegmentCheck.Expected expected = switch (check) {
+            case RECORDS -> new SegmentCheck.Expected(endOffset, endOffset, new LeaderEpochCache());
+            case REPLICA, SCRUB ->
+                new SegmentCheck.Expected(
+                        endOffset,
+                        Math.min(endOffset, nextDamage(startOffset)),
+                        new LeaderEpochCache(log.epochs.cache().entries()));
+        };
+        ColdRead.Source source = new ColdRead.Source(
+                log.environment.disk(), log.folder, log.segments.get(index).facts(), expected, check, rewrites());
+        return new ColdRead(source, startOffset, maxBytes, aheadBytes);
+    }
+
+    private long nextDamage(long offset) {
+        for (OffsetRange range : log.health.damage()) {
+            if (range.toOffset() > offset) {
+                return Math.max(offset, range.fromOffset());
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** The known damage that includes {@code offset}. */
+    public Optional<OffsetRange> damageAt(long offset) {
+        return log.health.isDamaged()
+                ? log.health.damage().stream()
+                        .filter(range -> range.contains(offset))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** The offsets of {@code damage} that are in the log, and in the segment where it begins. */
+    public Optional<OffsetRange> rangeOf(Damage damage) {
+        long from = Math.max(damage.fromOffset(), log.localStartOffset());
+        long to = Math.min(damage.toOffset(), log.endOfSegment(log.segments.floor(damage.fromOffset())));
+        return from < to ? Optional.of(new OffsetRange(from, to)) : Optional.empty();
+    }
+
+    /** Makes all records that are in the log now count as not cached. They are checked before their next read. */
+    public void distrust() {
+        log.cached.forget(log.logEndOffset);
+        log.lastWrite = null;
+    }
+
+    /**
+     * Notes that a reader got the records from {@code startOffset} on. If it keeps asking for them, it probably finds
+     * them damaged, and they are checked.
+     *
+     * @param readerId the id of a follower's broker. All consumers share one other id
+     */
+    public void noteSent(int readerId, long startOffset, long steadyMs) {
+        if (repeated == null) {
+            repeated = new RepeatedReads(readerId);
+        }
+        if (repeated.isStuck(readerId, startOffset, steadyMs)) {
+            distrust();
+        }
+    }
+
+    /** False if the files were compacted or truncated during the read, so that its result no longer applies. */
+    public boolean isCurrent(ColdRead read) {
+        return read.source().rewrites() == rewrites();
+    }
+
+    /** True if the offset is in the log, and its records are probably not in memory. */
+    private boolean isCold(long offset, int wanted) {
+        return offset >= log.localStartOffset()
+                && offset < log.logEndOffset
+                && !log.cached.has(offset, wanted, log.environment.cacheClock().age());
+    }
+
+    /**
+     * Notes the result of a read that has run.
+     *
+     * @return how many bytes can be read; fewer than asked for if a batch is damaged
+     */
+    public int ended(ColdRead read) {
+        CacheClock clock = log.environment.cacheClock();
+        clock.passed(read.readBytes());
+        if (!isCurrent(read)) {
+            return read.maxBytes();
+        }
+        if (read.toOffset() > read.fromOffset()) {
+            log.cached.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), clock.age());
+        }
+
+        return Math.min(read.goodBytes(), read.maxBytes());
+    }
+
+    /** The number of changes to the log's files other than appends. */
+    public long rewrites() {
+        return flusher.truncations() + log.segments.replacements();
+    }
+}

@@ -1,0 +1,23 @@
+package io.ottla.storage.log.recovery;
+
+import io.ottla.storage.log.LogCondition;
+
+/**
+ * The facts against which a recovery checks a log that has other replicas.
+ *
+ * @param condition the log's condition as far as it is known without a look at its files
+ * @param highWatermark the stored high watermark; the log had all records below it
+ * @param leaderEpoch the partition's leader epoch in the metadata
+ * @param keptAllWrites true if only the process has ended, so that unflushed records cannot be lost
+ */
+public record ExpectedLog(
+        LogCondition condition, long highWatermark, int leaderEpoch, Evidence evidence, boolean keptAllWrites) {
+    /** The source that tells which segments the log had. */
+    public enum Evidence {
+        /** The log's list of segments. The last broker has kept it up to date. */
+        SEGMENT_LIST,
+        /** The log's start, which a broker without such lists has stored at its clean stop. */
+        STORED_START,
+        NONE
+    }
+}

@@ -1,0 +1,475 @@
+package io.ottla.storage.log.recovery;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.LogCheckpoint;
+import io.ottla.storage.log.LogCondition;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.recovery.Loss.Sign;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.ProducerAppends;
+import io.ottla.storage.log.state.RecoveredFiles;
+import io.ottla.storage.log.state.RecoveredLog;
+import io.ottla.storage.log.state.Segments;
+import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.storage.segment.BatchVisitor;
+import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentEnd;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens a partition's folder and puts the log in order.
+ *
+ * <ul>
+ *   <li>After a clean stop, only the end of the last segment is read.
+ *   <li>After a kill, every segment from the recovery point on is read. The index files, producer state and leader
+ *       epochs are rebuilt. Earlier segments are read only if their index files are visibly damaged.
+ *   <li>Records before the recovery point were flushed. They stay in the log even when there is damage before or after
+ *       them.
+ *   <li>Of those, only the headers are read. A batch that changes more than its producer's next sequence is checked
+ *       whole, and stays out of the producer state if it is damaged.
+ *   <li>A transaction marker before the recovery point ends its transaction even if the marker is damaged. The
+ *       transaction then counts as committed, unless the transaction index lists it as aborted.
+ *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
+ *       keeps the later batches, since the other replicas may be damaged there.
+ * </ul>
+ *
+ * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
+ */
+public final class LogRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+    private static final int BLOCK_BYTES = 256 * 1024;
+    private static final int OPEN_FILES_MAX = 4;
+
+    private final Disk disk;
+    private final RecoveryRequest request;
+    private final FolderFacts folder;
+    private final FilePool files;
+    private final Segments segments = new Segments();
+    private final SegmentInspection inspection;
+    private final EpochRecovery epochs;
+    private final ProducerRecovery producers;
+    private final CutRecords cut;
+    private final LogHealth health;
+    private final Set<Sign> signs = EnumSet.noneOf(Sign.class);
+    private ByteBuffer block = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
+    /** True if anything in the folder had to be changed. */
+    private boolean repaired;
+    /** The end offset of the last segment, once it was read. */
+    private OptionalLong readEndOffset = OptionalLong.empty();
+    /** The end offset of the previous segment, if it is known. */
+    private OptionalLong previousEnd = OptionalLong.empty();
+
+    private LogRecovery(Disk disk, FolderFacts folder) {
+        this.disk = disk;
+        this.request = folder.request();
+        this.folder = folder;
+        this.health = new LogHealth(folder.expected().condition());
+        this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
+        this.inspection = new SegmentInspection(disk, folder, files);
+        this.epochs = new EpochRecovery(disk, folder, health);
+        this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT), health);
+        this.cut = new CutRecords(disk, request.folder(), request.nowMs());
+    }
+
+    /**
+     * Opens an existing folder.
+     *
+     * @throws StorageFailure when the disk refuses, or holds something that this broker cannot read
+     */
+    public static RecoveredLog recover(Disk disk, RecoveryRequest request) {
+        return recover(disk, request, Optional.empty());
+    }
+
+    /**
+     * Opens an existing folder, and finds the records that the log has lost.
+     *
+     * @param expected empty for a log without other replicas
+     */
+    public static RecoveredLog recover(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
+        try {
+            return new LogRecovery(disk, FolderFacts.gather(disk, request, expected)).run();
+        } catch (IOException refused) {
+            Path logDir = request.folder().toAbsolutePath().getParent();
+            throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
+        }
+    }
+
+    private RecoveredLog run() throws IOException {
+        try {
+            openSegments();
+            deleteBeforeStart();
+            producers.deleteStraySnapshots(segments);
+            if (request.isTiered() && !folder.hasOtherReplicas()) {
+                producers.mendFirstSnapshot(segments);
+            }
+            inspection.checkIndexes(segments.all().subList(0, firstUnflushed()));
+            if (request.cleanShutdown() && segments.count() > 0) {
+                readEndOffset = inspection.findEnd(segments.active());
+            }
+            epochs.readFile();
+            Loss.beforeScan(folder, segments, epochs.epochs().entries()).forEach(this::actOn);
+            recoverSegments();
+            long logEndOffset = settleEnd();
+            epochs.settle(segments, firstOffset(), logEndOffset);
+            producers.settle(segments, firstOffset(), logEndOffset);
+            Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
+            return result(logEndOffset);
+        } finally {
+            segments.all().forEach(LogSegment::close);
+        }
+    }
+
+    private void actOn(Loss.Case row) {
+        switch (row.verdictFor(folder)) {
+            case NONE -> {}
+            case UNSURE -> health.mark(health.trust().atMost(LogTrust.UNSURE));
+            case SHORT -> health.mark(LogTrust.SHORT);
+            case DAMAGED -> health.noteDamage(row.from(), row.to());
+            case MISSING -> {
+                if (health.noteDamage(row.from(), row.to())) {
+                    warnOf(row, "a segment in {} is missing or too short. They will be copied from another replica");
+                }
+            }
+            case GONE -> warnOf(row, "their segments are missing from {}");
+            case END_GONE ->
+                LOG.warn(
+                        "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",
+                        request.partition(),
+                        row.from(),
+                        row.to(),
+                        logFile(segments.active()));
+        }
+    }
+
+    private void warnOf(Loss.Case row, String cause) {
+        String text = "{} has lost the records from offset {} to {}: " + cause;
+        LOG.warn(text, request.partition(), row.from(), row.to() - 1, request.folder());
+    }
+
+    // Segments.
+
+    /** Opens the segments in the folder. An empty segment takes the place of lost ones at the log's start. */
+    private void openSegments() throws IOException {
+        List<Long> baseOffsets = folder.baseOffsets(Kind.LOG);
+        Optional<Loss.Case> lostStart = Loss.ofStart(folder, baseOffsets.isEmpty() ? 0 : baseOffsets.getFirst());
+        if (lostStart.isPresent()) {
+            actOn(lostStart.get());
+            addEmptySegment(lostStart.get().from());
+            disk.forceDirectory(request.folder());
+        }
+        for (long baseOffset : baseOffsets) {
+            segments.add(inspection.open(baseOffset));
+        }
+    }
+
+    private void addEmptySegment(long baseOffset) throws IOException {
+        repaired = true;
+        segments.add(LogSegment.create(files, request.folder(), baseOffset, request.nowMs(), 0));
+    }
+
+    private void recoverSegments() throws IOException {
+        int firstUnflushed = firstUnflushed();
+        if (firstUnflushed < segments.count()) {
+            epochs.rereadFrom(segments.get(firstUnflushed).baseOffset());
+        }
+        for (int i = 0; i < segments.count(); i++) {
+            LogSegment segment = segments.get(i);
+            if (i > 0) {
+                warnOfGap(segments.get(i - 1), segment);
+            }
+            if (i < firstUnflushed && !inspection.isDefective(segment)) {
+                producers.noteGap();
+                previousEnd = segment.sizeBytes() == 0 ? OptionalLong.of(segment.baseOffset()) : OptionalLong.empty();
+            } else {
+                recover(i, firstUnflushed);
+            }
+        }
+    }
+
+    private void recover(int index, int firstUnflushed) throws IOException {
+        LogSegment segment = segments.get(index);
+        producers.startAt(index, segments, previousEnd);
+        repaired = true;
+        boolean flushed = index < firstUnflushed;
+        boolean last = index == segments.count() - 1;
+        int indexEntries = segment.offsetEntries();
+        if (flushed) {
+            segment.emptyIndexes();
+        }
+        SegmentEnd end = segment.recover(
+                flushedOffset(flushed, last),
+                folder.expected().keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),
+                flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
+                request.config().segments().indexIntervalBytes(),
+                blockFor(segment),
+                new Rebuild(last ? 0 : segments.get(index + 1).baseOffset()));
+        previousEnd = OptionalLong.of(end.nextOffset());
+        if (end.bytesAfter() > 0) {
+            settleEndOf(index, end, flushed);
+        } else if (!last && folder.endsBefore(segments.get(index + 1), segment, end.nextOffset(), health.damage())) {
+            takeOutFrom(index + 1);
+        } else if (last && !flushed && segment.offsetEntries() < indexEntries) {
+            signs.add(Sign.LONGER_INDEX);
+        }
+        if (flushed) {
+            segment.forceIndexes();
+        }
+        if (index == segments.count() - 1) {
+            readEndOffset = OptionalLong.of(end.nextOffset());
+        }
+    }
+
+    /** Builds the epochs, the producers and the health from the batches of one segment. */
+    private final class Rebuild implements BatchVisitor {
+        /** 0 for the last segment. */
+        private final long nextBaseOffset;
+
+        Rebuild(long nextBaseOffset) {
+            this.nextBaseOffset = nextBaseOffset;
+        }
+
+        @Override
+        public void visit(LogSegment in, RecordBatch batch, int position) throws IOException {
+            epochs.note(batch);
+            producers.apply(in, batch, position);
+        }
+
+        @Override
+        public boolean doubts(RecordBatch header) {
+            return ProducerAppends.isNews(header, producers.producers());
+        }
+
+        @Override
+        public void passDamagedBatch(RecordBatch header) {
+            epochs.note(header);
+            producers.producers().advanceTo(header.nextOffset());
+            passDamage(header.baseOffset(), header.nextOffset());
+        }
+
+        @Override
+        public void passDamagedMarker(long producerId, long offset) {
+            producers.producers().applyDamagedMarker(producerId, offset);
+        }
+
+        @Override
+        public void passDamage(long fromOffset, long toOffset) {
+            health.noteDamage(fromOffset, toOffset);
+        }
+
+        @Override
+        public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
+            return folder.doubtLast(batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
+        }
+    }
+
+    /** Returns the buffer for reading a segment. A small segment fits into it as a whole. */
+    private ByteBuffer blockFor(LogSegment segment) {
+        if (block.capacity() < Math.min(BLOCK_BYTES, segment.sizeBytes())) {
+            block = ByteBuffer.allocate(Math.min(BLOCK_BYTES, segment.sizeBytes()));
+        }
+        return block;
+    }
+
+    /**
+     * Returns the offset before which all batches of a segment were flushed: the recovery point, or the highest number
+     * if the whole segment was flushed. After a clean stop, a recovery point of 0 means that the checkpoint file lacks
+     * the log. The whole segment was flushed then.
+     */
+    private long flushedOffset(boolean flushed, boolean last) {
+        boolean unknown = request.recoveryPoint() == 0 && request.cleanShutdown();
+        return flushed && (unknown || !last) ? Long.MAX_VALUE : request.recoveryPoint();
+    }
+
+    /** Index of the first segment that may hold unflushed records. */
+    private int firstUnflushed() {
+        return request.cleanShutdown() ? segments.count() : Math.max(0, segments.floor(request.recoveryPoint()));
+    }
+
+    // The log's end.
+
+    /**
+     * Decides what to do with the bytes after the last good batch of a segment. If none of them were flushed, the log
+     * ends there. Otherwise they are damaged records, and the log goes on with the next segment.
+     */
+    private void settleEndOf(int index, SegmentEnd end, boolean flushed) throws IOException {
+        LogSegment segment = segments.get(index);
+        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset() && !folder.keptAllOf(segment);
+        if (isEndOfLog) {
+            takeOutFrom(index + 1);
+        }
+        if (isEndOfLog || index == segments.count() - 1) {
+            signs.add(Sign.CUT_BYTES);
+            cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
+        } else {
+            LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
+            health.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());
+            for (AbortedTransaction transaction : end.abortedAfter()) {
+                segment.noteAborted(transaction);
+            }
+        }
+    }
+
+    /**
+     * Warns of offsets that are missing between two segments. A power failure may have taken them. Or they were
+     * compacted, before the topic's cleanup policy changed. Like Kafka, Ottla keeps the later records, because they may
+     * have been acknowledged.
+     */
+    private void warnOfGap(LogSegment before, LogSegment segment) {
+        // When compaction empties a segment, it also empties the segment's time index. If the time index of an empty
+        // segment still has entries, the records were lost.
+        boolean emptied = before.sizeBytes() == 0 && before.timeEntries() > 0;
+        if (previousEnd.orElse(segment.baseOffset()) < segment.baseOffset()
+                && (emptied || !request.config().cleanup().compacts())) {
+            LOG.warn(
+                    "{} has no records from offset {} to {}, at the end of {}: they were compacted, or are lost",
+                    request.partition(),
+                    previousEnd.getAsLong(),
+                    segment.baseOffset() - 1,
+                    logFile(before));
+        }
+    }
+
+    /** Finds the end of the log, and creates a segment if there is none to append to. */
+    private long settleEnd() throws IOException {
+        if (segments.count() > 0) {
+            long logEndOffset = readEndOffset.orElseThrow();
+            if (logEndOffset >= request.logStartOffset()) {
+                return logEndOffset;
+            }
+            LOG.warn(
+                    "The log of {} ends at offset {}, before its start at {}: deleting all of it",
+                    request.partition(),
+                    logEndOffset,
+                    request.logStartOffset());
+            deleteFrom(0);
+            epochs.clear();
+            producers.noteGap();
+        }
+        signs.add(Sign.BEGUN_ANEW);
+        addEmptySegment(request.logStartOffset());
+        return request.logStartOffset();
+    }
+
+    // Deleting.
+
+    /**
+     * Deletes the segments that end before the log's start. Must run before segments are checked: if one of these
+     * segments were damaged, recovery could remove all later segments.
+     */
+    private void deleteBeforeStart() throws IOException {
+        int first = Math.max(0, segments.floor(request.logStartOffset()));
+        for (LogSegment segment : segments.removeFirst(first)) {
+            LOG.info(
+                    "Deleting segment {} of {}, which ends before the log's start at {}",
+                    segment.baseOffset(),
+                    request.partition(),
+                    request.logStartOffset());
+            delete(segment);
+        }
+    }
+
+    /** Removes the segments after the new end of the log. Their records are kept in files beside the log. */
+    private void takeOutFrom(int index) throws IOException {
+        for (LogSegment segment :
+                segments.all().subList(index, segments.count()).reversed()) {
+            if (segment.sizeBytes() > 0) {
+                cut.takeOut(segment);
+            }
+        }
+        deleteFrom(index);
+    }
+
+    /**
+     * Deletes all segments from {@code index} on, and syncs the folder. Otherwise, a power failure could bring back a
+     * deleted segment. Its old records would then follow the records that were appended since.
+     */
+    private void deleteFrom(int index) throws IOException {
+        List<LogSegment> deleted = segments.removeFrom(index);
+        for (LogSegment segment : deleted.reversed()) {
+            LOG.warn(
+                    "Deleting segment {} of {}, which comes after the end of the log",
+                    segment.baseOffset(),
+                    request.partition());
+            delete(segment);
+        }
+        if (!deleted.isEmpty()) {
+            signs.add(Sign.DELETED_SEGMENTS);
+            disk.forceDirectory(request.folder());
+        }
+    }
+
+    private void delete(LogSegment segment) throws IOException {
+        for (Path file : segment.markDeleted()) {
+            disk.delete(file);
+        }
+    }
+
+    // The result.
+
+    private Path logFile(LogSegment segment) {
+        return request.folder().resolve(SegmentFileName.of(segment.baseOffset(), Kind.LOG));
+    }
+
+    /** The first offset that can be read from the disk. */
+    private long firstOffset() {
+        return Math.max(request.logStartOffset(), segments.first().baseOffset());
+    }
+
+    private Loss.Scan scanned(long logEndOffset) throws IOException {
+        List<OffsetRange> gaps = new ArrayList<>();
+        for (int i = 0; folder.hasOtherReplicas() && i < segments.count() - 1; i++) {
+            long next = segments.get(i + 1).baseOffset();
+            if (folder.tellsOfMore(segments.get(i), next)) {
+                var name = new SegmentFileName(segments.get(i).baseOffset(), Kind.LOG, SegmentFileName.Stage.LIVE);
+                long end = SegmentEnd.nextOffsetIn(files, request.folder(), name);
+                if (end < next) {
+                    gaps.add(new OffsetRange(end, next));
+                }
+            }
+        }
+        return new Loss.Scan(
+                firstOffset(), logEndOffset, segments.active().baseOffset(), producers.snapshotOffsets(), gaps, signs);
+    }
+
+    private RecoveredLog result(long logEndOffset) {
+        health.keepWithin(firstOffset(), logEndOffset);
+        long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
+        RecoveredFiles recovered = new RecoveredFiles(
+                request.folder(),
+                segments.all().stream().map(LogSegment::facts).toList(),
+                producers.snapshotOffsets(),
+                folder.files().cutFiles(),
+                !repaired && !epochs.haveChanged(),
+                folder.list().isUpToDate(segments),
+                folder.markedStartOffset(),
+                request.nowMs());
+        LogCheckpoint checkpoint = request.checkpoint()
+                .withLogStartOffset(folder.logStartOffset(firstOffset()))
+                .withRecoveryPoint(recoveryPoint);
+        return new RecoveredLog(
+                request.partition(),
+                recovered,
+                checkpoint,
+                logEndOffset,
+                producers.producers(),
+                epochs.epochs(),
+                folder.hasOtherReplicas() ? health : new LogHealth(LogCondition.SOUND));
+    }
+}

@@ -1,0 +1,59 @@
+package io.ottla.storage.log.recovery;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.LogCheckpoint;
+import io.ottla.storage.log.LogConfig;
+import io.ottla.storage.producer.ProducerSettings;
+import java.nio.file.Path;
+
+/**
+ * The facts that {@link LogRecovery} needs to open a log.
+ *
+ * @param folder the partition's folder, which is empty for a new log
+ * @param cleanShutdown whether the files can be trusted up to their end, as after a clean stop
+ */
+public record RecoveryRequest(
+        TopicPartition partition,
+        Path folder,
+        LogConfig config,
+        ProducerSettings producerSettings,
+        LogCheckpoint checkpoint,
+        boolean cleanShutdown,
+        long nowMs) {
+    /** The request for a new log in an empty folder. */
+    public static RecoveryRequest ofNew(
+            TopicPartition partition, Path folder, LogConfig config, ProducerSettings producerSettings, long nowMs) {
+        return new RecoveryRequest(partition, folder, config, producerSettings, LogCheckpoint.NONE, true, nowMs);
+    }
+
+    /** The same request, but the ends of the files cannot be trusted, as after a kill. */
+    public RecoveryRequest afterKill() {
+        return new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, false, nowMs);
+    }
+
+    boolean isTiered() {
+        return config.tier().isEnabled();
+    }
+
+    long logStartOffset() {
+        return checkpoint.logStartOffset();
+    }
+
+    long recoveryPoint() {
+        return checkpoint.recoveryPoint();
+    }
+
+    /**
+     * All records before this offset were flushed. This is the recovery point, if that is after the log's start.
+     * Otherwise it is 0: Kafka may have written the files, and can raise the recovery point to the log's start without
+     * a flush.
+     */
+    long flushedEndOffset() {
+        return recoveryPoint() > logStartOffset() ? recoveryPoint() : 0;
+    }
+
+    /** True if a record at {@code offset} is known to have been flushed before the broker stopped. */
+    boolean wasFlushed(long offset) {
+        return cleanShutdown || offset < flushedEndOffset();
+    }
+}

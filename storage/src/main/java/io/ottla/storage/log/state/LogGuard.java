@@ -1,0 +1,164 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.disk.OutOfFilesException;
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.append.LogAppender;
+import io.ottla.storage.log.cut.LogTruncation;
+import java.io.IOException;
+import java.util.OptionalLong;
+
+/**
+ * Runs the disk operations of one {@code PartitionLog}, and reacts to their errors. Each operation is a {@link Step}.
+ * After a shortage of space or of open files, most steps are undone or can be repeated. Any other error is lasting, and
+ * so is a shortage in a step that can be neither undone nor repeated. After a lasting error, the log is not used again,
+ * and every later step throws the same failure. Owned by the log's thread.
+ *
+ * <pre>
+ *   good ──shortage in an append──► unsettled ──the files are restored──► good
+ *     └──lasting error────────────────┴──► failed
+ * </pre>
+ */
+public final class LogGuard {
+    private final LogState log;
+    private final LogAppender appender;
+    private final LogTruncation truncation;
+    /** True if the files may contain parts of a failed append. */
+    private boolean unsettled;
+    /**
+     * The first unstable offset when the append failed. Used until the files are restored, because the producer state
+     * may be incomplete until then.
+     */
+    private OptionalLong unstableBefore = OptionalLong.empty();
+
+    public LogGuard(LogState log, LogAppender appender, LogTruncation truncation) {
+        this.log = log;
+        this.appender = appender;
+        this.truncation = truncation;
+    }
+
+    /** A step that uses the disk. */
+    @FunctionalInterface
+    public interface Step<T> {
+        T run() throws IOException;
+    }
+
+    /** A step without a result. */
+    @FunctionalInterface
+    public interface Change {
+        void run() throws IOException;
+    }
+
+    /** Prepares a step. Throws if the log has failed, or if its files cannot be restored yet. */
+    public void begin(String doing) {
+        log.checkUsable();
+        try {
+            settle();
+        } catch (ShortageException still) {
+            throw shortage(doing, still);
+        } catch (IOException lost) {
+            throw log.fail("undoing a failed write to", lost);
+        }
+    }
+
+    /** Runs a step that can be neither repeated nor undone. Any error, even a shortage, ends the use of the log. */
+    public <T> T run(String doing, Step<T> step) {
+        return runBeside(doing, () -> {
+            settle();
+            return step.run();
+        });
+    }
+
+    /**
+     * Runs a step that does not touch the log's end. It need not wait until the files are restored. Any error, even a
+     * shortage, ends the use of the log.
+     */
+    public <T> T runBeside(String doing, Step<T> step) {
+        log.checkUsable();
+        try {
+            return step.run();
+        } catch (IOException refused) {
+            throw giveUp(doing, refused);
+        }
+    }
+
+    /** Runs a step that removes all records, and drops the staged ones. Any error ends the use of the log. */
+    public void restart(Change removal) {
+        run("truncating", () -> {
+            appender.discard();
+            removal.run();
+            appender.restartAt(log.logEndOffset);
+            return null;
+        });
+    }
+
+    /** Runs a step that can simply be repeated after a shortage. */
+    public <T> T runRepeatable(String doing, Step<T> step) {
+        begin(doing);
+        try {
+            return step.run();
+        } catch (ShortageException shortage) {
+            if (shortage instanceof OutOfFilesException) {
+                log.environment.files().closeAll();
+            }
+            throw shortage(doing, shortage);
+        } catch (IOException refused) {
+            throw giveUp(doing, refused);
+        }
+    }
+
+    /** Runs a step that may append. If it fails with a shortage, its changes are undone. */
+    public <T> T runOrTakeBack(String doing, Step<T> step) {
+        begin(doing);
+        try {
+            return step.run();
+        } catch (IOException refused) {
+            throw takeBack(doing, refused);
+        }
+    }
+
+    /** Undoes a failed append; returns the exception to throw. */
+    public StorageFailure takeBack(String doing, IOException refused) {
+        if (!(refused instanceof ShortageException shortage)) {
+            return giveUp(doing, refused);
+        }
+        appender.discard();
+        log.noteShortage(shortage, appender.lastStagedMs());
+        unstableBefore = log.producers.firstUnstableOffset();
+        unsettled = true;
+        try {
+            settle();
+        } catch (ShortageException still) {
+            // The next step tries again.
+            refused.addSuppressed(still);
+        } catch (IOException lost) {
+            lost.addSuppressed(refused);
+            return log.fail("undoing a failed write to", lost);
+        }
+        return shortage(doing, shortage);
+    }
+
+    /** Clients that read only committed records get the records below this offset. */
+    public long lastStableOffset() {
+        OptionalLong unstable = unsettled ? unstableBefore : log.producers.firstUnstableOffset();
+        return Math.clamp(unstable.orElse(log.highWatermark), log.logStartOffset, log.highWatermark);
+    }
+
+    private void settle() throws IOException {
+        if (unsettled) {
+            truncation.takeBackUnwritten(appender.lastStagedMs());
+            appender.restartAt(log.logEndOffset);
+            unsettled = false;
+        }
+    }
+
+    private StorageFailure giveUp(String doing, IOException refused) {
+        appender.discard();
+        return log.fail(doing, refused);
+    }
+
+    private Shortage shortage(String doing, ShortageException cause) {
+        return new Shortage(log.logDir(), doing + " " + log.partition, cause);
+    }
+}

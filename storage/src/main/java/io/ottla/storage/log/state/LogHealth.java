@@ -1,0 +1,102 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.log.LogCondition;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.OffsetRange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * How far a log can be trusted, and which of its offsets are damaged or missing. Belongs to the log's thread. The log
+ * forgets damage together with the records: when it is truncated, or when its start passes them.
+ */
+public final class LogHealth {
+    private LogTrust trust;
+    private List<OffsetRange> damage;
+
+    /** Null for a log without other replicas. */
+    private Runnable onChange;
+
+    public LogHealth(LogCondition condition) {
+        this.trust = condition.trust();
+        this.damage = condition.damage();
+    }
+
+    /** Calls {@code listener} after each change. From now on, the log also keeps a list of its segments. */
+    public void watch(Runnable listener) {
+        onChange = listener;
+    }
+
+    /** True once the log is {@link #watch watched}. Other replicas may then repair its losses. */
+    public boolean isRepairable() {
+        return onChange != null;
+    }
+
+    public LogCondition condition() {
+        return new LogCondition(trust, damage);
+    }
+
+    public LogTrust trust() {
+        return trust;
+    }
+
+    public void mark(LogTrust trust) {
+        change(trust, damage);
+    }
+
+    /** The damaged ranges, ascending and apart from each other. The list is immutable. */
+    public List<OffsetRange> damage() {
+        return damage;
+    }
+
+    public boolean isDamaged() {
+        return !damage.isEmpty();
+    }
+
+    /** Notes damage up to {@code toOffset}, which is excluded. Returns false if no offset of it is news. */
+    public boolean noteDamage(long fromOffset, long toOffset) {
+        if (fromOffset >= toOffset) {
+            return false;
+        }
+        List<OffsetRange> all = new ArrayList<>();
+        long from = fromOffset;
+        long to = toOffset;
+        for (OffsetRange known : damage) {
+            if (known.toOffset() < fromOffset || known.fromOffset() > toOffset) {
+                all.add(known);
+            } else {
+                from = Math.min(from, known.fromOffset());
+                to = Math.max(to, known.toOffset());
+            }
+        }
+        all.add(new OffsetRange(from, to));
+        all.sort(Comparator.comparingLong(OffsetRange::fromOffset));
+        return change(trust, all);
+    }
+
+    /** Forgets the damage outside these offsets. */
+    public void keepWithin(long logStartOffset, long logEndOffset) {
+        List<OffsetRange> kept = new ArrayList<>();
+        for (OffsetRange range : damage) {
+            long from = Math.max(range.fromOffset(), logStartOffset);
+            long to = Math.min(range.toOffset(), logEndOffset);
+            if (from < to) {
+                kept.add(new OffsetRange(from, to));
+            }
+        }
+        change(trust, kept);
+    }
+
+    private boolean change(LogTrust newTrust, List<OffsetRange> newDamage) {
+        if (newTrust == trust && newDamage.equals(damage)) {
+            return false;
+        }
+        trust = newTrust;
+        damage = List.copyOf(newDamage);
+        if (onChange != null) {
+            onChange.run();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,203 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.checkpoint.SealedText;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.TierConfig;
+import io.ottla.storage.segment.BackgroundWrite;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Keeps the two files in a log's folder that Kafka does not have. Neither needs an fsync, because file systems keep the
+ * order of changes to names. Both work on a full disk, where retention could not wait for the data folder's ledger.
+ *
+ * <p>{@value #LIST} has a line with the base offset and the size of each segment, if there are several. The last one
+ * still grows, and is listed with size 0. A start compares the folder with the list. The offsets alone would not show a
+ * loss, since compaction leaves gaps, too. The list never names records that the log has removed on purpose: the log
+ * deletes the list first, and writes a new one afterwards.
+ *
+ * <p>The empty file {@code log-start-<offset>} marks the start of a tiered log. After a kill, the checkpoint may have an
+ * earlier start, and the first segment does not correct it. Deleted records would then count as missing from the bucket.
+ */
+public final class OwnFiles {
+    public static final String LIST = "segment-list";
+
+    private static final String ABORTED = "aborted";
+    private static final String MARK = "log-start-";
+
+    private final LogState log;
+    /** The number of segments when the list was last updated; 0 if it was dropped since. */
+    private int listedSegments;
+
+    /** The write that has a list of the present segments; null if there is none. */
+    private BackgroundWrite listing;
+
+    private long markedStartOffset;
+    private boolean mayBecomeTiered;
+
+    /**
+     * @param sizes by base offset
+     * @param abortedChecksums those of the transaction indexes, by base offset, in lines that end with {@value #ABORTED}.
+     *     A log with one segment has these lines too. The last segment's checksum holds only after a clean stop
+     */
+    public record SegmentList(NavigableMap<Long, Integer> sizes, Map<Long, Integer> abortedChecksums) {
+        static SegmentList of(Segments segments) {
+            SegmentList list = new SegmentList(new TreeMap<>(), new TreeMap<>());
+            for (LogSegment segment : segments.all()) {
+                SegmentFacts facts = segment.facts();
+                if (segments.count() > 1) {
+                    list.sizes.put(facts.baseOffset(), segment == segments.active() ? 0 : segment.sizeBytes());
+                }
+                if (facts.abortedEntries() > 0) {
+                    list.abortedChecksums.put(facts.baseOffset(), facts.abortedChecksum());
+                }
+            }
+            return list;
+        }
+
+        public boolean isUpToDate(Segments segments) {
+            SegmentList due = of(segments);
+            return sizes.equals(due.sizes) && abortedChecksums.equals(due.abortedChecksums);
+        }
+    }
+
+    OwnFiles(LogState log, RecoveredFiles found) {
+        this.log = log;
+        this.listedSegments = found.isListed() ? found.segments().size() : 0;
+        this.markedStartOffset = found.markedStartOffset();
+    }
+
+    /**
+     * Reads the list in a folder with these files. The result is empty if the list is missing or damaged.
+     *
+     * @param isKept false if another broker, such as Kafka, may have changed the log since. The list is then deleted
+     */
+    public static SegmentList takeList(Disk disk, Path folder, List<String> names, boolean isKept) throws IOException {
+        SegmentList list = new SegmentList(new TreeMap<>(), new TreeMap<>());
+        if (names.contains(LIST) && isKept) {
+            for (List<String> words : AtomicFile.read(disk, folder.resolve(LIST))
+                    .flatMap(SealedText::parse)
+                    .orElse(List.of())) {
+                Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecksums : list.sizes;
+                values.put(Long.parseLong(words.get(0)), Integer.parseInt(words.get(1)));
+            }
+        } else if (names.contains(LIST)) {
+            disk.delete(folder.resolve(LIST));
+            disk.forceDirectory(folder);
+        }
+        return list;
+    }
+
+    /** The marked start in a folder with these files; 0 if there is none. */
+    public static long markedStartIn(List<String> names) {
+        for (String name : names) {
+            if (name.startsWith(MARK) && name.matches(MARK + "\\d{1,18}")) {
+                return Long.parseLong(name.substring(MARK.length()));
+            }
+        }
+        return 0;
+    }
+
+    public void expectTiering() {
+        mayBecomeTiered = true;
+    }
+
+    /** Deletes the list. Call this before a segment is removed or replaced. */
+    public void beforeRemoval() throws IOException {
+        if (listing != null) {
+            listing.join();
+            listing = null;
+        }
+        listedSegments = 0;
+        log.environment.disk().delete(log.folder.resolve(LIST));
+    }
+
+    /** Adds the last segment's aborted transactions to the list. */
+    public void atClose() throws IOException {
+        if (log.segments.active().facts().abortedEntries() > 0) {
+            listedSegments = 0;
+            afterChange();
+        }
+    }
+
+    /** Writes the list, if the segments have changed. After a shortage, the log has none until they change again. */
+    public void afterChange() throws IOException {
+        if (isListDue()) {
+            beforeRemoval();
+            listedSegments = log.segments.count();
+            writeList(SegmentList.of(log.segments));
+        }
+    }
+
+    /** Leaves {@link #afterChange()} to another thread. */
+    public void afterChange(BackgroundWrite write) {
+        if (!isListDue()) {
+            return;
+        }
+        SegmentList list = SegmentList.of(log.segments);
+        listing = write;
+        write.add(
+                () -> {
+                    log.environment.disk().delete(log.folder.resolve(LIST));
+                    writeList(list);
+                },
+                () -> {
+                    listedSegments = listing == write ? log.segments.count() : 0;
+                    listing = null;
+                });
+    }
+
+    private boolean isListDue() {
+        return listedSegments != log.segments.count() && log.health.isRepairable();
+    }
+
+    private void writeList(SegmentList list) throws IOException {
+        List<String> lines = new ArrayList<>();
+        list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
+        list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
+        if (!lines.isEmpty()) {
+            Path path = log.folder.resolve(LIST);
+            try (DiskFile file = log.environment.disk().open(path, Disk.Mode.CREATE)) {
+                file.write(0, SealedText.format(lines));
+            } catch (ShortageException shortage) {
+                log.environment.disk().delete(path);
+            }
+        }
+    }
+
+    /** Marks the start of a log that is, was or may become tiered. After a shortage, the next call tries again. */
+    public void markStart() throws IOException {
+        TierConfig tier = log.config.tier();
+        if (markedStartOffset == log.logStartOffset
+                || !(tier.isEnabled() || tier.deletesOnDisable() || mayBecomeTiered || markedStartOffset > 0)) {
+            return;
+        }
+        Disk disk = log.environment.disk();
+        Path former = log.folder.resolve(MARK + markedStartOffset);
+        Path mark = log.folder.resolve(MARK + log.logStartOffset);
+        try {
+            if (disk.exists(former)) {
+                disk.rename(former, mark);
+            } else {
+                disk.open(mark, Disk.Mode.CREATE).close();
+            }
+            markedStartOffset = log.logStartOffset;
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            // A mark that is too high would delete records.
+            if (markedStartOffset > log.logStartOffset) {
+                disk.delete(former);
+            }
+        }
+    }
+}

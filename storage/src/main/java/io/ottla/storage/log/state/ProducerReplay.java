@@ -1,0 +1,84 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.log.LogCondition;
+import io.ottla.storage.producer.ProducerAppend;
+import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.producer.ProducerStateTable;
+import io.ottla.storage.segment.BatchVisitor;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Rebuilds the producer state at an offset of the log. Loads the newest snapshot up to that offset, and then applies
+ * the batches after the snapshot. Used by the thread that owns or recovers the log.
+ */
+public final class ProducerReplay implements BatchVisitor {
+    private final ProducerStateTable producers;
+    private final ProducerSnapshotFiles snapshots;
+    private final LogHealth health;
+    private long nowMs;
+
+    /** @param health learns of the batches that the state lacks because they are damaged */
+    public ProducerReplay(ProducerStateTable producers, ProducerSnapshotFiles snapshots, LogHealth health) {
+        this.health = health;
+        this.producers = producers;
+        this.snapshots = snapshots;
+    }
+
+    /** The producers of a log at an earlier offset, with those that have expired since. */
+    public static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
+        ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
+        new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
+                .rebuild(log.segments.all(), log.logStartOffset, offset, 0);
+        return then.snapshot();
+    }
+
+    /** Replaces the producer state by the one at {@code endOffset}. */
+    public void rebuild(List<LogSegment> segments, long logStartOffset, long endOffset, long nowMs) throws IOException {
+        this.nowMs = nowMs;
+        Optional<ProducerSnapshotFiles.Loaded> snapshot = snapshots.newest(endOffset);
+        if (snapshot.isPresent()) {
+            producers.restore(snapshot.get().snapshot(), snapshot.get().offset());
+        } else {
+            producers.clear(logStartOffset);
+        }
+        for (LogSegment segment : segments) {
+            // Begins at the snapshot, even if that is before the log's start. The batches in between may end
+            // transactions that are open in the snapshot.
+            long from = producers.endOffset();
+            if (from < endOffset && segment.baseOffset() < endOffset) {
+                segment.forEachBatch(from, endOffset, this);
+            }
+        }
+        producers.advanceTo(endOffset);
+        producers.logStartAdvanced(logStartOffset);
+    }
+
+    @Override
+    public void visit(LogSegment segment, RecordBatch batch, int position) throws IOException {
+        Optional<ProducerAppend> append = ProducerAppends.read(segment, batch, position);
+        append.ifPresent(producers::apply);
+        producers.thinOut(nowMs);
+        producers.advanceTo(batch.nextOffset());
+    }
+
+    @Override
+    public boolean doubts(RecordBatch header) {
+        return ProducerAppends.isNews(header, producers);
+    }
+
+    @Override
+    public void passDamagedBatch(RecordBatch header) {
+        producers.advanceTo(header.nextOffset());
+        health.noteDamage(header.baseOffset(), header.nextOffset());
+    }
+
+    @Override
+    public void passDamagedMarker(long producerId, long offset) {
+        producers.applyDamagedMarker(producerId, offset);
+    }
+}

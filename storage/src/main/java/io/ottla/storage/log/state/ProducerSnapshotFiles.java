@@ -1,0 +1,174 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.segment.BackgroundWrite;
+import io.ottla.storage.segment.DeletedName;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.segment.SegmentFileName.Stage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@code <offset>.snapshot} files of a partition, with the producer state at that offset. Each segment but the
+ * first has a snapshot at its start. A clean stop adds a snapshot at the log's end. Used by the thread that owns or
+ * recovers the log.
+ */
+public final class ProducerSnapshotFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerSnapshotFiles.class);
+
+    private final Disk disk;
+    private final Path folder;
+    /** Ascending. An array saves memory when there are very many partitions. */
+    private long[] offsets;
+
+    public ProducerSnapshotFiles(Disk disk, Path folder, Collection<Long> offsets) {
+        this.disk = disk;
+        this.folder = folder;
+        this.offsets = offsets.stream().mapToLong(Long::longValue).sorted().toArray();
+    }
+
+    public List<Long> offsets() {
+        return LongStream.of(offsets).boxed().toList();
+    }
+
+    public boolean has(long offset) {
+        return Arrays.binarySearch(offsets, offset) >= 0;
+    }
+
+    public OptionalLong newestOffset() {
+        return offsets.length == 0 ? OptionalLong.empty() : OptionalLong.of(offsets[offsets.length - 1]);
+    }
+
+    /** True if the file at {@code offset} has exactly this state. */
+    public boolean holds(long offset, ProducerSnapshot state) throws IOException {
+        return AtomicFile.read(disk, path(offset)).equals(Optional.of(state.encode()));
+    }
+
+    public Path path(long offset) {
+        return folder.resolve(SegmentFileName.of(offset, Kind.PRODUCER_SNAPSHOT));
+    }
+
+    /** Writes a snapshot. The next flush forces it to disk. */
+    public void write(long offset, ProducerSnapshot snapshot) throws IOException {
+        writeFile(offset, snapshot);
+        remember(offset);
+    }
+
+    /** Leaves a {@link #write} to another thread. */
+    public void writeLater(long offset, ProducerSnapshot snapshot, BackgroundWrite write) {
+        write.add(() -> writeFile(offset, snapshot), () -> remember(offset));
+    }
+
+    private void writeFile(long offset, ProducerSnapshot snapshot) throws IOException {
+        try (DiskFile file = disk.open(path(offset), Disk.Mode.CREATE)) {
+            file.truncate(0);
+            file.write(0, snapshot.encode());
+        }
+    }
+
+    /** Writes a snapshot and forces it to disk. A power failure cannot bring back an older snapshot at this offset. */
+    public void replace(long offset, ProducerSnapshot snapshot) throws IOException {
+        AtomicFile.replace(disk, path(offset), snapshot.encode());
+        remember(offset);
+    }
+
+    /** Puts a snapshot in place that was {@linkplain AtomicFile#prepare prepared}. */
+    public void commit(long offset) throws IOException {
+        AtomicFile.commit(disk, path(offset));
+        remember(offset);
+    }
+
+    /** Forces a snapshot that was written to disk. */
+    public void force(long offset) throws IOException {
+        try (DiskFile file = disk.open(path(offset), Disk.Mode.WRITE)) {
+            file.force();
+        }
+    }
+
+    private void remember(long offset) {
+        int place = Arrays.binarySearch(offsets, offset);
+        if (place < 0) {
+            offsets = with(offset, -place - 1);
+        }
+    }
+
+    private long[] with(long offset, int place) {
+        long[] more = Arrays.copyOf(offsets, offsets.length + 1);
+        System.arraycopy(offsets, place, more, place + 1, offsets.length - place);
+        more[place] = offset;
+        return more;
+    }
+
+    private void forget(long offset) {
+        offsets = LongStream.of(offsets).filter(known -> known != offset).toArray();
+    }
+
+    /** The newest readable snapshot at {@code offset} or before. Damaged ones are deleted. */
+    public Optional<Loaded> newest(long offset) throws IOException {
+        long[] known = offsets;
+        for (int i = known.length - 1; i >= 0; i--) {
+            if (known[i] > offset) {
+                continue;
+            }
+            try {
+                return Optional.of(new Loaded(known[i], read(known[i])));
+            } catch (ProducerSnapshot.Corrupt | NoSuchFileException unreadable) {
+                LOG.warn("Deleting the damaged producer snapshot {}: {}", path(known[i]), unreadable.getMessage());
+                delete(known[i]);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A snapshot with its offset. */
+    record Loaded(long offset, ProducerSnapshot snapshot) {}
+
+    private ProducerSnapshot read(long offset) throws IOException, ProducerSnapshot.Corrupt {
+        try (DiskFile file = disk.open(path(offset), Disk.Mode.READ)) {
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
+            file.read(0, content);
+            return ProducerSnapshot.decode(content.flip());
+        }
+    }
+
+    /** Deletes the snapshots whose offsets pass the test {@code which}. */
+    public void deleteWhere(LongPredicate which) throws IOException {
+        for (long offset : offsets) {
+            if (which.test(offset)) {
+                delete(offset);
+            }
+        }
+    }
+
+    private void delete(long offset) throws IOException {
+        disk.delete(path(offset));
+        forget(offset);
+    }
+
+    /** Renames the snapshot at {@code offset}, if there is one, to {@code .deleted}; returns the new name. */
+    public List<Path> markDeleted(long offset) throws IOException {
+        List<Path> marked = new ArrayList<>(1);
+        if (has(offset)) {
+            forget(offset);
+            Path name = folder.resolve(SegmentFileName.of(offset, Kind.PRODUCER_SNAPSHOT, Stage.DELETED));
+            DeletedName.give(disk, path(offset), name).ifPresent(marked::add);
+        }
+        return marked;
+    }
+}

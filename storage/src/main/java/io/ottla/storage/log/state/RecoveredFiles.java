@@ -1,0 +1,38 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.segment.SegmentFacts;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The files of a log as its recovery left them.
+ *
+ * @param folder the partition's folder
+ * @param segments at least one, sorted by base offset
+ * @param snapshots the offsets of the producer snapshots, ascending
+ * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
+ *     nothing, unless the log changes before it
+ * @param isListed true if the {@link OwnFiles.SegmentList} needs no update
+ * @param markedStartOffset the start that {@link OwnFiles} has marked; 0 without a mark
+ * @param recoveredMs when the recovery ran
+ */
+public record RecoveredFiles(
+        Path folder,
+        List<SegmentFacts> segments,
+        List<Long> snapshots,
+        List<CutFile> cutFiles,
+        boolean unchanged,
+        boolean isListed,
+        long markedStartOffset,
+        long recoveredMs) {
+
+    /**
+     * Returns the same files in a folder with a new name. The log's epochs and producers may be newer in memory than in
+     * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
+     */
+    RecoveredFiles movedTo(Path newFolder) {
+        return new RecoveredFiles(
+                newFolder, segments, snapshots, cutFiles, false, false, markedStartOffset, recoveredMs);
+    }
+}

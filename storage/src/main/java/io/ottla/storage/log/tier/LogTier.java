@@ -1,0 +1,122 @@
+package io.ottla.storage.log.tier;
+
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.log.LogPast;
+import io.ottla.storage.log.cut.LogRetention;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.ProducerReplay;
+import io.ottla.storage.segment.LogSegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The side of a log that tiered storage uses. Used by the log's thread.
+ *
+ * <pre>
+ *   logStartOffset        localStartOffset        tieredOffset        logEndOffset
+ *   └─── in the bucket only ───┴─── in both tiers ───┴─── on disk only ───┘
+ * </pre>
+ *
+ * <p>The leader epochs reach back to the log's start. Reads and searches of the log see only the records on disk.
+ */
+public final class LogTier {
+    public static final long UNKNOWN = -1;
+
+    private final PartitionLog owner;
+    private final LogState log;
+    private final LogGuard guard;
+
+    public LogTier(PartitionLog owner, LogState log, LogGuard guard) {
+        this.owner = owner;
+        this.log = log;
+        this.guard = guard;
+    }
+
+    /** Marks the log's start even without tiering, since that may be turned on while the broker is down. */
+    public void expectTiering() {
+        log.ownFiles.expectTiering();
+    }
+
+    /** The first offset on disk. Without tiering, this is the log's start. */
+    public long localStartOffset() {
+        return log.localStartOffset();
+    }
+
+    /** True if the log's first records are in the bucket only. */
+    public boolean hasRemotePart() {
+        return log.hasRemotePart();
+    }
+
+    /** The records on disk below this offset are in the bucket too. {@link #UNKNOWN} after a start or a truncation. */
+    public long tieredOffset() {
+        return log.tieredOffset;
+    }
+
+    /** Allows retention to delete the segments below {@code offset} from the disk. */
+    public void setTieredOffset(long offset) {
+        log.tieredOffset = offset;
+    }
+
+    /** The offset up to which retention would free the disk if all closed segments were uploaded. */
+    public long expiredOffset(long nowMs) {
+        int count = guard.runRepeatable("reading", () -> LogRetention.expiredLocally(log, nowMs));
+        return Math.max(
+                log.logStartOffset,
+                log.segments.get(Math.min(count, log.segments.count() - 1)).baseOffset());
+    }
+
+    /** The closed segments that end above {@code offset}, oldest first. */
+    public List<ClosedSegment> closedFrom(long offset) {
+        return guard.runRepeatable("reading", () -> {
+            List<ClosedSegment> closed = new ArrayList<>();
+            for (int i = Math.max(0, log.segments.floor(offset)); i < log.segments.count() - 1; i++) {
+                LogSegment segment = log.segments.get(i);
+                closed.add(new ClosedSegment(
+                        segment.baseOffset(), log.endOfSegment(i), segment.sizeBytes(), segment.newestMs()));
+            }
+            return closed;
+        });
+    }
+
+    /** The files of a closed segment. Empty until it is flushed, its transactions have ended, and it has no known damage. */
+    public Optional<SegmentUpload> upload(long baseOffset) {
+        int index = log.segments.floor(baseOffset);
+        if (index < 0
+                || index == log.segments.count() - 1
+                || log.segments.get(index).baseOffset() != baseOffset) {
+            return Optional.empty();
+        }
+        long endOffset = log.endOfSegment(index);
+        if (endOffset <= log.logStartOffset
+                || endOffset > Math.min(owner.lastStableOffset(), owner.recoveryPoint())
+                || log.health.damage().stream()
+                        .anyMatch(range -> range.fromOffset() < endOffset && range.toOffset() > baseOffset)) {
+            return Optional.empty();
+        }
+        return Optional.of(new SegmentUpload(
+                log.environment.disk(), log.folder, log.segments.get(index).facts(), pastBefore(endOffset)));
+    }
+
+    /** Describes the records that are in the bucket only; empty if there are none. */
+    public Optional<LogPast> past() {
+        return hasRemotePart() ? Optional.of(pastBefore(localStartOffset())) : Optional.empty();
+    }
+
+    private LogPast pastBefore(long offset) {
+        return new LogPast(
+                log.logStartOffset,
+                offset,
+                log.epochs.entries(),
+                guard.runRepeatable("reading", () -> ProducerReplay.stateAt(log, offset)));
+    }
+
+    /** Adds the entries that come before all known epochs. A log that has lost its file of epochs lacks them. */
+    public void addEarlierEpochs(List<EpochEntry> earlier) {
+        log.epochs.prepend(earlier);
+        log.epochs.startAt(log.logStartOffset);
+        log.changed = true;
+    }
+}
