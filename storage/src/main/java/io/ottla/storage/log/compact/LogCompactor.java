@@ -3,6 +3,7 @@ package io.ottla.storage.log.compact;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogGuard;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The part of compaction that runs on the log's thread. Decides when to compact the log, and replaces old segments by
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * the replacement. This is also true for a power failure, because file systems keep the order of renames.
  */
 public final class LogCompactor {
-    private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
+    private static final Logger LOG = Loggers.of(LogCompactor.class);
     private static final long PAUSE_MS = 30_000;
     private static final List<Kind> FILES =
             List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);

@@ -3,6 +3,7 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Truncates a follower's log, and keeps the removed records in {@link CutFile}s. Used by the log's thread.
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>After a crash at any point, the log has no gap, and each record is in the log, in a cut file, or in both.
  */
 public final class LogCuts {
-    private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
+    private static final Logger LOG = Loggers.of(LogCuts.class);
 
     private final PartitionLog owner;
     private final LogState log;

@@ -1,5 +1,6 @@
 package io.ottla.storage.log.cut;
 
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.log.append.LogAppender;
@@ -15,14 +16,13 @@ import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the oldest segments of a log. A tiered log deletes only those that are uploaded or lie before its start, and
  * keeps its start. Made for one round, on the log's thread.
  */
 public final class LogRetention {
-    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+    private static final Logger LOG = Loggers.of(LogRetention.class);
 
     private final PartitionLog owner;
     private final LogState log;

@@ -4,6 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
@@ -16,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a part of a log from the disk into the page cache, and checks its batches. The log's owner can then read these
@@ -38,7 +38,7 @@ public final class ColdRead {
     /** The segment's log file and its offset index. */
     private static final int OPEN_FILES = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ColdRead.class);
+    private static final Logger LOG = Loggers.of(ColdRead.class);
 
     private final Source source;
     private final long fromOffset;

@@ -3,6 +3,7 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFileName;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Cleans up a partition's folder before its log is opened. An interrupted deletion or compaction, by Ottla or by Kafka,
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 final class LeftoverFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(LeftoverFiles.class);
+    private static final Logger LOG = Loggers.of(LeftoverFiles.class);
     /** Deleted snapshots of the metadata log. The controller takes care of them. */
     private static final String QUORUM_SNAPSHOT_DELETED = ".checkpoint.deleted";
 

@@ -5,6 +5,7 @@ import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.recovery.Loss.Sign;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens a partition's folder and puts the log in order.
@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
  */
 public final class LogRecovery {
-    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+    private static final Logger LOG = Loggers.of(LogRecovery.class);
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final int OPEN_FILES_MAX = 4;
 
