@@ -45,7 +45,7 @@ public final class LogAppender {
     public LogAppender(LogState log, LogFlusher flusher) {
         this.log = log;
         this.writer = new LogWriter(log, flusher);
-        this.stagedEndOffset = log.logEndOffset;
+        this.stagedEndOffset = log.logEndOffset();
     }
 
     public long stagedEndOffset() {
@@ -65,11 +65,11 @@ public final class LogAppender {
         }
         // A replicated batch may be larger than segment.bytes. It then gets a segment of its own.
         if (request.givesOffsets()
-                && batch.sizeInBytes() > log.config.segments().bytes()) {
+                && batch.sizeInBytes() > log.config().segments().bytes()) {
             return new StageResult.Rejected(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
                     "the batch has " + batch.sizeInBytes() + " bytes, but segments of " + log.partition
-                            + " are limited to " + log.config.segments().bytes());
+                            + " are limited to " + log.config().segments().bytes());
         }
         long firstOffset = request.givesOffsets() ? stagedEndOffset : batch.baseOffset();
         if (firstOffset < stagedEndOffset) {
@@ -125,7 +125,7 @@ public final class LogAppender {
         }
         if (verdict instanceof AppendVerdict.Duplicate earlier) {
             return new StageResult.Duplicate(
-                    earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
+                    earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset());
         }
         AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
         return new StageResult.Rejected(rejected.error(), rejected.reason());
@@ -156,7 +156,7 @@ public final class LogAppender {
 
     private StageResult accept(ByteBuffer bytes, RecordBatch batch, long firstOffset, AppendRequest request)
             throws IOException {
-        boolean stampTime = log.config.logAppendTime() && request.givesTimestamps();
+        boolean stampTime = log.config().logAppendTime() && request.givesTimestamps();
         long maxTimestamp = stampTime ? request.nowMs() : batch.maxTimestamp();
         long lastOffset = firstOffset + batch.lastOffsetDelta();
         if (mustRoll(batch.sizeInBytes(), lastOffset, maxTimestamp, request.nowMs())) {
@@ -183,7 +183,7 @@ public final class LogAppender {
             log.producers.advanceTo(stagedEndOffset);
         }
         return new StageResult.Appended(
-                firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset);
+                firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset());
     }
 
     /** A roll after a gap cannot wait, since readers would find a segment that begins after the log's end. */
@@ -231,17 +231,17 @@ public final class LogAppender {
     /** @param bytes the size of the active segment with the next batch */
     private boolean isRollDue(long bytes, long maxTimestamp, long nowMs) throws IOException {
         LogSegment active = writer.lastSegment();
-        if (bytes > log.config.segments().bytes()) {
+        if (bytes > log.config().segments().bytes()) {
             return true;
         }
         // The segment's age is measured by the timestamps of its batches, or by the clock if they have none.
         long firstTimestamp = active.sizeBytes() == 0 ? stagedFirstTimestamp : active.firstTimestamp();
         long waitedMs = firstTimestamp >= 0 ? maxTimestamp - firstTimestamp : nowMs - active.createdMs();
-        if (waitedMs > log.config.segmentMsMax() - active.rollJitterMs()) {
+        if (waitedMs > log.config().segmentMsMax() - active.rollJitterMs()) {
             return true;
         }
         return !active.canIndex(
-                writer.staged().count() + 1, log.config.segments().indexBytes());
+                writer.staged().count() + 1, log.config().segments().indexBytes());
     }
 
     /** Writes all staged batches. */
@@ -256,9 +256,9 @@ public final class LogAppender {
     /** Moves the log's end forward to {@code offset}. */
     public void skipTo(long offset, long nowMs) throws IOException {
         write();
-        if (offset > log.logEndOffset) {
+        if (offset > log.logEndOffset()) {
             writer.roll(offset, nowMs);
-            log.logEndOffset = offset;
+            log.moveEndTo(offset);
             stagedEndOffset = offset;
         }
     }
@@ -272,7 +272,7 @@ public final class LogAppender {
             return false;
         }
         try {
-            writer.roll(log.logEndOffset, nowMs);
+            writer.roll(log.logEndOffset(), nowMs);
             return true;
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);

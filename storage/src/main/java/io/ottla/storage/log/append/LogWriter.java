@@ -131,26 +131,24 @@ public final class LogWriter {
     private void noteWritten(StagedBatches batches, int count) throws IOException {
         long endOffset = batches.endOffset(count - 1);
         Invariant.check(
-                endOffset > log.logEndOffset, "a write moves the log's end forward", endOffset, log.logEndOffset);
-        log.lastWrite = null;
+                endOffset > log.logEndOffset(), "a write moves the log's end forward", endOffset, log.logEndOffset());
+        log.dropLastWrite();
         LogSegment active = log.segments.active();
         int sizeBefore = active.sizeBytes();
         for (int i = 0; i < count; i++) {
             active.noteAppended(
                     batches.view(log.environment.appends().written(), i),
-                    log.config.segments().indexIntervalBytes());
+                    log.config().segments().indexIntervalBytes());
         }
         int bytes = active.sizeBytes() - sizeBefore;
-        if (log.wasRead && bytes <= LastWrites.WRITE_BYTES_MAX) {
+        if (log.wasRead() && bytes <= LastWrites.WRITE_BYTES_MAX) {
             LastWrites.Copy copy = new LastWrites.Copy(sizeBefore, batches.copyOfFirst(bytes));
-            log.lastWrite = log.environment.lastWrites().keep(active, copy);
+            log.keepLastWrite(active, copy);
         }
-        log.wasRead = false;
         CacheClock cacheClock = log.environment.cacheClock();
         cacheClock.passed(bytes);
-        log.cached.noteWritten(log.logEndOffset, cacheClock.age());
-        log.logEndOffset = endOffset;
-        log.changed = true;
+        log.cached.noteWritten(log.logEndOffset(), cacheClock.age());
+        log.noteWritten(endOffset);
         batches.removeFirst(count, bytes);
     }
 
@@ -161,10 +159,10 @@ public final class LogWriter {
         }
         Invariant.check(staged.isEmpty(), "no batch is staged when the log is rolled");
         Invariant.check(
-                baseOffset >= log.logEndOffset,
+                baseOffset >= log.logEndOffset(),
                 "a segment begins where the last one has ended, or later",
                 baseOffset,
-                log.logEndOffset);
+                log.logEndOffset());
         log.producers.advanceTo(baseOffset);
         roll(segmentAt(baseOffset, nowMs), log.producers.snapshot());
     }

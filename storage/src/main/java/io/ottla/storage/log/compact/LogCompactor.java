@@ -83,7 +83,7 @@ public final class LogCompactor {
      */
     public Optional<DirtyRange> due(long nowMs) {
         return dirtyRange(nowMs)
-                .filter(dirty -> dirty.isDue(log.config.compaction().minCleanableRatio()));
+                .filter(dirty -> dirty.isDue(log.config().compaction().minCleanableRatio()));
     }
 
     /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
@@ -96,11 +96,11 @@ public final class LogCompactor {
      * record of a key must stay until the new record is on disk.
      */
     private long limitOffset() {
-        return Math.min(log.heldOffset, Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
+        return Math.min(log.heldOffset(), Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
     }
 
     private Optional<DirtyRange> findDirtyRange(long nowMs) throws IOException {
-        if (!log.config.cleanup().compacts() || uncleanable || running != null || log.segments.count() < 2) {
+        if (!log.config().cleanup().compacts() || uncleanable || running != null || log.segments.count() < 2) {
             return Optional.empty();
         }
         if (awaitsRepair() || isPaused(nowMs) || log.space.isShort(nowMs)) {
@@ -108,8 +108,8 @@ public final class LogCompactor {
         }
         return Optional.of(DirtyRange.of(
                 log.segments.all(),
-                new DirtyRange.Bounds(log.logStartOffset, limitOffset(), log.logEndOffset, cleanedOffset),
-                log.config.compaction(),
+                new DirtyRange.Bounds(log.logStartOffset(), limitOffset(), log.logEndOffset(), cleanedOffset),
+                log.config().compaction(),
                 log.environment.expiryMs(nowMs)));
     }
 
@@ -150,15 +150,15 @@ public final class LogCompactor {
                 log.folder,
                 facts,
                 range,
-                log.logStartOffset,
-                log.highWatermark,
+                log.logStartOffset(),
+                log.highWatermark(),
                 reader.aborted(segments.getFirst().baseOffset(), range.firstUncleanableOffset()),
                 new LastRecords(log.producers.snapshot()),
                 new Compaction.Rules(
-                        log.config.compaction().deleteRetentionMs(),
-                        log.config.segments().bytes(),
-                        log.config.segments().indexBytes(),
-                        log.config.segments().indexIntervalBytes()),
+                        log.config().compaction().deleteRetentionMs(),
+                        log.config().segments().bytes(),
+                        log.config().segments().indexBytes(),
+                        log.config().segments().indexIntervalBytes()),
                 nowMs,
                 expiryMs,
                 awaitedOffset);
@@ -267,7 +267,7 @@ public final class LogCompactor {
                 log.environment.files(), log.folder, cleaned, old.getLast().createdMs(), 0);
         log.segments.replace(first, old.size(), replacement);
         log.noteNamesChanged();
-        log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config.fileDeleteDelayMs());
+        log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
         reader.forget();
         log.ownFiles.afterChange();
     }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -47,7 +46,7 @@ public final class LogCuts {
 
     /** The files of earlier cuts. The list is immutable. */
     public List<CutFile> files() {
-        return log.cutFiles;
+        return log.cutFiles();
     }
 
     /**
@@ -61,11 +60,11 @@ public final class LogCuts {
                 : 0;
         return index <= 0 || isCompacted()
                 ? log.localStartOffset()
-                : Math.max(log.logStartOffset, log.segments.get(index).baseOffset());
+                : Math.max(log.logStartOffset(), log.segments.get(index).baseOffset());
     }
 
     private boolean isCompacted() {
-        return log.config.cleanup().compacts()
+        return log.config().cleanup().compacts()
                 || owner.compactor().cleanedOffset().isPresent();
     }
 
@@ -78,7 +77,7 @@ public final class LogCuts {
         return guard.runRepeatable(
                 "truncating",
                 () -> plan(
-                        isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset) : startOfGap(offset),
+                        isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset),
                         reason,
                         cutMs));
     }
@@ -89,7 +88,7 @@ public final class LogCuts {
      */
     private boolean isCompactedBeyond(long offset) {
         return owner.compactor().cleanedOffset().orElse(offset) > offset
-                || (isCompacted() && offset < log.highWatermark);
+                || (isCompacted() && offset < log.highWatermark());
     }
 
     /**
@@ -98,7 +97,7 @@ public final class LogCuts {
      */
     private long startOfGap(long offset) throws IOException {
         LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
-        long floor = Math.max(segment.baseOffset(), log.logStartOffset);
+        long floor = Math.max(segment.baseOffset(), log.logStartOffset());
         Optional<BatchPlace> next = isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
         if (next.isEmpty() || next.get().lastOffset() < offset) {
             return offset;
@@ -114,13 +113,13 @@ public final class LogCuts {
     private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
         boolean isWhole = removesAll(offset, reason);
         int committedEpoch =
-                log.epochs.at(log.highWatermark - 1).orElse(log.epochs.latest().orElse(0));
+                log.epochs.at(log.highWatermark() - 1).orElse(log.epochs.latest().orElse(0));
         List<CutTask.Piece> pieces = new ArrayList<>();
         for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);
             long from = isWhole ? segment.baseOffset() : Math.max(offset, segment.baseOffset());
             int position = from == segment.baseOffset() ? 0 : segment.positionOf(from);
-            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark, committedEpoch, reason);
+            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark(), committedEpoch, reason);
             if (file.offsets() > 0) {
                 pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
             }
@@ -142,7 +141,7 @@ public final class LogCuts {
         return task.folder().equals(log.folder)
                 && task.rewrites() == owner.coldReads().rewrites()
                 && !owner.hasStaged()
-                && endOffset == log.logEndOffset
+                && endOffset == log.logEndOffset()
                 && pieces.stream()
                         .allMatch(piece ->
                                 piece.baseOffset() >= log.segments.first().baseOffset());
@@ -161,7 +160,7 @@ public final class LogCuts {
             return null;
         });
         if (removesAll(task.offset(), task.reason())) {
-            owner.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset), nowMs);
+            owner.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset()), nowMs);
         } else {
             owner.truncateTo(task.offset(), nowMs);
         }
@@ -180,7 +179,7 @@ public final class LogCuts {
 
     private void rename(Path source, CutFile file) throws IOException {
         log.environment.disk().rename(source, log.folder.resolve(file.name()));
-        log.cutFiles = Stream.concat(files().stream(), Stream.of(file)).toList();
+        log.addCutFile(file);
     }
 
     /** Deletes the copy that a task has made, and leaves the log as it is. */
@@ -213,8 +212,8 @@ public final class LogCuts {
     /** Two logs that have the same leader epoch at an offset are equal up to that offset. */
     private boolean hasCommittedRecordsOf(CutFile file) {
         long last = file.highWatermark() - 1;
-        if (last < log.logStartOffset || last >= log.logEndOffset) {
-            return last < log.logStartOffset;
+        if (last < log.logStartOffset() || last >= log.logEndOffset()) {
+            return last < log.logStartOffset();
         }
         int epoch = log.epochs.at(last).orElse(-1);
         // A copy never learns of an epoch whose batches were all removed by compaction.
@@ -238,7 +237,7 @@ public final class LogCuts {
             }
             return null;
         });
-        forget(file);
+        log.forgetCutFile(file);
     }
 
     private static boolean isOfRepair(CutFile file) {
@@ -251,7 +250,7 @@ public final class LogCuts {
                 .filter(LogCuts::isOfRepair)
                 .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
         if (isCompacted() && awaitsRepair() && hasOldStart) {
-            log.health.noteDamage(log.localStartOffset(), log.logEndOffset);
+            log.health.noteDamage(log.localStartOffset(), log.logEndOffset());
         }
     }
 
@@ -259,26 +258,22 @@ public final class LogCuts {
     void expire(long nowMs) {
         for (CutFile file : files()) {
             Path path = log.folder.resolve(file.name());
-            if (file.isExpired(log.config, log.logStartOffset, log.environment.expiryMs(nowMs))) {
+            if (file.isExpired(log.config(), log.logStartOffset(), log.environment.expiryMs(nowMs))) {
                 LOG.info("Deleting {}: the time to keep its records is over", path);
                 delete(file, nowMs);
             } else if (!guard.runRepeatable(
                     "reading", () -> log.environment.disk().exists(path))) {
-                forget(file);
+                log.forgetCutFile(file);
             }
         }
     }
 
     private void delete(CutFile file, long nowMs) {
         delete(log.folder.resolve(file.name()), nowMs);
-        forget(file);
+        log.forgetCutFile(file);
     }
 
     private void delete(Path path, long nowMs) {
         log.environment.deletions().add(log.logDir(), List.of(path), nowMs, 0);
-    }
-
-    private void forget(CutFile file) {
-        log.cutFiles = files().stream().filter(other -> !other.equals(file)).toList();
     }
 }

@@ -66,7 +66,7 @@ public final class LogRetention {
 
     /** True if a closed segment lies wholly before the log's start. */
     public boolean hasSegmentBeforeStart() {
-        return log.segments.floor(log.logStartOffset) > 0;
+        return log.segments.floor(log.logStartOffset()) > 0;
     }
 
     /** Batches that wait for a slow disk stay staged, even after a shortage. */
@@ -89,7 +89,7 @@ public final class LogRetention {
     }
 
     private int delete(Choice choice, long nowMs) throws IOException {
-        TierConfig tier = log.config.tier();
+        TierConfig tier = log.config().tier();
         boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
         return usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
     }
@@ -97,14 +97,14 @@ public final class LogRetention {
     /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
     private int closedBeforeStart(long nowMs) throws IOException {
         LogSegment active = log.segments.active();
-        if (log.logStartOffset > active.baseOffset() && active.sizeBytes() > 0) {
+        if (log.logStartOffset() > active.baseOffset() && active.sizeBytes() > 0) {
             appender.rollAtEnd(nowMs);
         }
-        return Math.max(0, log.segments.floor(log.logStartOffset));
+        return Math.max(0, log.segments.floor(log.logStartOffset()));
     }
 
     private int expired(long nowMs) throws IOException {
-        Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
+        Retention retention = log.config().cleanup().deletes() ? log.config().retention() : Retention.FOREVER;
         int count = count(log, retention, nowMs);
         return count > 0 && log.health.isRepairable() ? confirmed(count, retention, nowMs) : count;
     }
@@ -145,7 +145,7 @@ public final class LogRetention {
         // Below the recovery point, the segments' leader epochs are on disk.
         int dispensable = Math.max(
                 0,
-                log.segments.floor(Math.max(log.logStartOffset, Math.min(log.tieredOffset, flusher.recoveryPoint()))));
+                log.segments.floor(Math.max(log.logStartOffset(), Math.min(log.tieredOffset(), flusher.recoveryPoint()))));
         int count = Math.min(expired, dispensable);
         boolean isActiveNext = expired == log.segments.count() && count == expired - 1;
         if (count > 0) {
@@ -155,7 +155,7 @@ public final class LogRetention {
         // Only closed segments are uploaded, and an idle log has no append that would close one.
         LogSegment active = log.segments.active();
         if (active.sizeBytes() > 0
-                && (isActiveNext || nowMs - active.createdMs() > log.config.segmentMsMax() - active.rollJitterMs())) {
+                && (isActiveNext || nowMs - active.createdMs() > log.config().segmentMsMax() - active.rollJitterMs())) {
             appender.rollAtEnd(nowMs);
         }
         return count;
@@ -163,7 +163,7 @@ public final class LogRetention {
 
     /** The first segment's snapshot alone tells a recovery where the transactions began that reach into this segment. */
     private void secureSnapshot(long offset) throws IOException {
-        if (offset <= log.logStartOffset) {
+        if (offset <= log.logStartOffset()) {
             return;
         }
         ProducerSnapshot producers = ProducerReplay.stateAt(log, offset);
@@ -176,11 +176,11 @@ public final class LogRetention {
 
     /** The number of oldest segments that a tiered log gives up once they are uploaded. Damaged ones go early. */
     public static int expiredLocally(LogState log, long nowMs) throws IOException {
-        int expired = count(log, log.config.tier().localRetention(), nowMs);
+        int expired = count(log, log.config().tier().localRetention(), nowMs);
         int committed = log.segments.floor(limitOf(log));
         for (OffsetRange damage : log.health.damage()) {
             int throughDamage = log.segments.floor(damage.toOffset() - 1) + 1;
-            if (throughDamage <= committed && log.endOfSegment(throughDamage - 1) <= log.tieredOffset) {
+            if (throughDamage <= committed && log.endOfSegment(throughDamage - 1) <= log.tieredOffset()) {
                 expired = Math.max(expired, throughDamage);
             }
         }
@@ -190,11 +190,11 @@ public final class LogRetention {
     private static int count(LogState log, Retention retention, long nowMs) throws IOException {
         return retention.count(
                 log.segments.all(),
-                new Retention.Bounds(log.logStartOffset, limitOf(log), log.logEndOffset),
+                new Retention.Bounds(log.logStartOffset(), limitOf(log), log.logEndOffset()),
                 log.environment.expiryMs(nowMs));
     }
 
     private static long limitOf(LogState log) {
-        return Math.min(log.highWatermark, Math.max(log.heldOffset, log.logStartOffset));
+        return Math.min(log.highWatermark(), Math.max(log.heldOffset(), log.logStartOffset()));
     }
 }

@@ -9,7 +9,6 @@ import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
-import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,31 +33,30 @@ public final class LogTruncation {
     void deleteFirst(int count, long nowMs) throws IOException {
         log.ownFiles.markStart();
         delete(log.segments.removeFirst(count), nowMs);
-        log.health.keepWithin(log.localStartOffset(), log.logEndOffset);
+        log.health.keepWithin(log.localStartOffset(), log.logEndOffset());
     }
 
     /** Moves the log's start forward to {@code offset}. The next retention deletes the segments before it. */
     public void startAt(long offset) {
-        if (offset <= log.logStartOffset) {
+        if (offset <= log.logStartOffset()) {
             return;
         }
-        Invariant.check(offset <= log.logEndOffset, "the log's start is never above its end", offset, log.logEndOffset);
-        log.logStartOffset = offset;
-        log.highWatermark = Math.max(log.highWatermark, offset);
+        Invariant.check(offset <= log.logEndOffset(), "the log's start is never above its end", offset, log.logEndOffset());
+        log.advanceStartTo(offset);
         log.epochs.startAt(offset);
-        log.health.keepWithin(offset, log.logEndOffset);
+        log.health.keepWithin(offset, log.logEndOffset());
         log.producers.logStartAdvanced(offset);
     }
 
     /** Removes all records from {@code offset} on. */
     public void truncateTo(long offset, long nowMs) throws IOException {
-        Invariant.check(offset < log.logEndOffset, "a truncation lowers the log's end", offset, log.logEndOffset);
+        Invariant.check(offset < log.logEndOffset(), "a truncation lowers the log's end", offset, log.logEndOffset());
         if (offset < log.segments.first().baseOffset()) {
             // A tiered log keeps its start. As a leader, it would otherwise delete the records before the offset.
-            restartAt(Math.min(offset, log.logStartOffset), nowMs);
+            restartAt(Math.min(offset, log.logStartOffset()), nowMs);
             return;
         }
-        log.changed = true;
+        log.noteChanged();
         List<LogSegment> later = log.segments.removeFrom(log.segments.floor(offset) + 1);
         // The last segment goes first, so that a kill at any moment leaves no gap in the log.
         delete(later.reversed(), nowMs);
@@ -69,45 +67,42 @@ public final class LogTruncation {
             forceNames();
         }
         log.segments.active().truncateTo(offset);
-        log.logEndOffset = offset;
-        log.logStartOffset = Math.min(log.logStartOffset, offset);
-        log.highWatermark = Math.min(log.highWatermark, offset);
-        log.tieredOffset = LogTier.UNKNOWN;
+        log.noteTruncated(offset);
         log.epochs.endAt(offset);
-        log.health.keepWithin(log.logStartOffset, offset);
+        log.health.keepWithin(log.logStartOffset(), offset);
         if (!log.producers.undoFrom(offset)) {
             rebuildProducers(nowMs);
         }
         flusher.noteTruncated(offset);
-        log.producers.highWatermarkAdvanced(log.highWatermark);
+        log.producers.highWatermarkAdvanced(log.highWatermark());
     }
 
     /** Removes the last segment if the log ends where it begins. A crash in a cut would leave a gap before it. */
     void dropEmptyEnd(long nowMs) throws IOException {
-        if (log.segments.count() > 1 && log.segments.active().baseOffset() == log.logEndOffset) {
+        if (log.segments.count() > 1 && log.segments.active().baseOffset() == log.logEndOffset()) {
             delete(log.segments.removeFrom(log.segments.count() - 1), nowMs);
         }
     }
 
     /** Removes what a failed write has left in the files. Rebuilds the producer state without the unwritten batches. */
     public void takeBackUnwritten(long nowMs) throws IOException {
-        log.changed = true;
-        if (log.segments.active().baseOffset() > log.logEndOffset) {
+        log.noteChanged();
+        if (log.segments.active().baseOffset() > log.logEndOffset()) {
             // This segment was created for a replicated batch after a gap, and the batch could not be written.
             delete(log.segments.removeFrom(log.segments.count() - 1), nowMs);
         }
-        log.segments.active().cutAfter(log.logEndOffset);
+        log.segments.active().cutAfter(log.logEndOffset());
         // Keeps an epoch that begins at the log's end. Its leader may have appended nothing yet.
-        log.epochs.endAt(log.logEndOffset + 1);
+        log.epochs.endAt(log.logEndOffset() + 1);
         rebuildProducers(nowMs);
-        log.producers.highWatermarkAdvanced(log.highWatermark);
+        log.producers.highWatermarkAdvanced(log.highWatermark());
     }
 
     private void rebuildProducers(long nowMs) throws IOException {
         new ProducerReplay(log.producers, log.snapshots, log.health)
-                .rebuild(log.segments.all(), log.logStartOffset, log.logEndOffset, nowMs);
+                .rebuild(log.segments.all(), log.logStartOffset(), log.logEndOffset(), nowMs);
         // The replay may begin before the log's start.
-        log.health.keepWithin(log.logStartOffset, log.logEndOffset);
+        log.health.keepWithin(log.logStartOffset(), log.logEndOffset());
     }
 
     /** Removes all records. The next one gets {@code offset}. */
@@ -150,10 +145,9 @@ public final class LogTruncation {
     }
 
     private void removeAll(long logStartOffset, long nowMs) throws IOException {
-        log.changed = true;
+        log.noteChanged();
         delete(log.segments.removeFrom(0).reversed(), nowMs);
-        log.logStartOffset = logStartOffset;
-        log.tieredOffset = LogTier.UNKNOWN;
+        log.noteEmptied(logStartOffset);
         log.epochs.clear();
         log.producers.clear(logStartOffset);
         log.ownFiles.markStart();
@@ -162,8 +156,7 @@ public final class LogTruncation {
     private void beginAt(long offset, long nowMs) throws IOException {
         log.segments.add(LogSegment.create(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs()));
         forceNames();
-        log.logEndOffset = offset;
-        log.highWatermark = offset;
+        log.noteRestarted(offset);
         log.health.keepWithin(offset, offset);
         flusher.noteRestarted(offset);
     }
@@ -195,6 +188,6 @@ public final class LogTruncation {
             files.addAll(log.snapshots.markDeleted(segment.baseOffset()));
         }
         log.noteNamesChanged();
-        log.environment.deletions().add(log.logDir(), files, nowMs, log.config.fileDeleteDelayMs());
+        log.environment.deletions().add(log.logDir(), files, nowMs, log.config().fileDeleteDelayMs());
     }
 }

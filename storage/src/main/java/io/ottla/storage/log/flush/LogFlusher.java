@@ -36,16 +36,16 @@ public final class LogFlusher {
 
     public LogFlusher(LogState log, long recoveryPoint, long openedMs) {
         Invariant.check(
-                recoveryPoint <= log.logEndOffset,
+                recoveryPoint <= log.logEndOffset(),
                 "the recovery point is never above the log's end",
                 recoveryPoint,
-                log.logEndOffset);
+                log.logEndOffset());
         this.log = log;
         this.recoveryPoint = recoveryPoint;
         this.lastFlushMs = openedMs;
         this.decidedOffset = decidedAsOf(recoveryPoint);
         this.decidedWhenRolled = decidedOffset;
-        this.metadataUnflushed = log.changed;
+        this.metadataUnflushed = log.changed();
     }
 
     public long recoveryPoint() {
@@ -63,7 +63,7 @@ public final class LogFlusher {
 
     /** After a flush up to {@code upToOffset}, {@link #decidedOffset} is at least the returned offset. */
     private long decidedBefore(long upToOffset) {
-        if (upToOffset == log.logEndOffset) {
+        if (upToOffset == log.logEndOffset()) {
             return decidedAsOf(upToOffset);
         }
         return upToOffset >= log.segments.active().baseOffset() ? decidedWhenRolled : decidedOffset;
@@ -89,7 +89,7 @@ public final class LogFlusher {
     /** Notes that a segment was closed. The next flush includes it and the new segment's producer snapshot. */
     public void noteRolled(Path snapshot) {
         rolled = true;
-        decidedWhenRolled = decidedAsOf(log.logEndOffset);
+        decidedWhenRolled = decidedAsOf(log.logEndOffset());
         noteSnapshot(snapshot);
     }
 
@@ -127,7 +127,7 @@ public final class LogFlusher {
 
     /** Begins a flush if {@code flush.messages} or {@code flush.ms} asks for one, or if a segment was closed. */
     public Optional<FlushTask> due(long nowMs) throws IOException {
-        if (recoveryPoint >= log.logEndOffset) {
+        if (recoveryPoint >= log.logEndOffset()) {
             lastFlushMs = nowMs;
             return Optional.empty();
         }
@@ -139,15 +139,15 @@ public final class LogFlusher {
         // The clock may have been set back since the last flush.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
         boolean enough =
-                log.logEndOffset - recoveryPoint >= log.config.flushes().messages();
-        boolean overdue = nowMs - lastFlushMs >= log.config.flushes().ms();
+                log.logEndOffset() - recoveryPoint >= log.config().flushes().messages();
+        boolean overdue = nowMs - lastFlushMs >= log.config().flushes().ms();
         if (enough || overdue) {
-            Optional<FlushTask> begun = begin(log.logEndOffset);
+            Optional<FlushTask> begun = begin(log.logEndOffset());
             lastFlushMs = nowMs;
             return begun;
         }
         // Uploads wait for the flush, also of segments that were closed before a kill.
-        return rolled || log.config.tier().isEnabled()
+        return rolled || log.config().tier().isEnabled()
                 ? begin(log.segments.active().baseOffset())
                 : Optional.empty();
     }
@@ -158,7 +158,7 @@ public final class LogFlusher {
      */
     public Optional<FlushTask> begin(long wantedOffset) throws IOException {
         // After a gap, the active segment begins above the log's end until its first batch is written.
-        long upToOffset = Math.min(wantedOffset, log.logEndOffset);
+        long upToOffset = Math.min(wantedOffset, log.logEndOffset());
         if (running || upToOffset <= recoveryPoint) {
             return Optional.empty();
         }
@@ -176,8 +176,10 @@ public final class LogFlusher {
             throw new IllegalStateException("another flush of " + log.partition + " is running");
         }
         log.noteNamesChanged();
-        log.folderUnflushed &= folderToo;
-        return begin(log.logEndOffset, null);
+        if (!folderToo) {
+            log.leaveFolderToCaller();
+        }
+        return begin(log.logEndOffset(), null);
     }
 
     private FlushTask begin(long upToOffset, LogSegment growing) throws IOException {
@@ -199,12 +201,11 @@ public final class LogFlusher {
         FlushTask.Names names = new FlushTask.Names(
                 log.logDir(),
                 log.folder,
-                log.namesChanged,
-                log.folderUnflushed,
+                log.namesChanged(),
+                log.folderUnflushed(),
                 log.epochs.takeUnwritten(),
                 takeUnflushedFiles());
-        log.namesChanged = false;
-        log.folderUnflushed = false;
+        log.noteFlushBegun();
         rolled = rolled && upToOffset < log.segments.active().baseOffset();
         running = true;
         runningUpTo = upToOffset;
@@ -235,8 +236,7 @@ public final class LogFlusher {
     public void complete(FlushTask task) {
         running = false;
         if (task.isPostponed()) {
-            log.namesChanged |= task.names().changed();
-            log.folderUnflushed |= task.names().folderToo();
+            log.noteFlushPostponed(task.names().changed(), task.names().folderToo());
             if (task.names().epochs().isPresent()) {
                 log.epochs.noteUnwritten();
             }
@@ -245,10 +245,10 @@ public final class LogFlusher {
         }
         if (task.isDone() && task.generation() == generation) {
             Invariant.check(
-                    task.upToOffset() <= log.logEndOffset,
+                    task.upToOffset() <= log.logEndOffset(),
                     "a flush never reaches above the log's end",
                     task.upToOffset(),
-                    log.logEndOffset);
+                    log.logEndOffset());
             recoveryPoint = Math.max(recoveryPoint, task.upToOffset());
             decidedOffset = Math.max(decidedOffset, runningDecidedOffset);
         }

@@ -62,7 +62,7 @@ public final class PartitionLog {
     public static final String METADATA_FILE_NAME = "partition.metadata";
 
     /** The {@link #heldOffset} of a log that holds no records back. */
-    public static final long NOTHING_HELD = Long.MAX_VALUE;
+    public static final long NOTHING_HELD = LogState.NOTHING_HELD;
 
     private final LogState log;
     private final LogFlusher flusher;
@@ -86,7 +86,7 @@ public final class PartitionLog {
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
         configure(config);
-        if (!log.cutFiles.isEmpty()) {
+        if (!log.cutFiles().isEmpty()) {
             cuts().noteInterruptedRepair();
         }
     }
@@ -104,9 +104,8 @@ public final class PartitionLog {
 
     /** Replaces the configuration. A log that is no longer tiered gives up its records in the bucket. */
     public void configure(LogConfig config) {
-        log.config = config;
+        log.configure(config);
         if (!config.tier().isEnabled()) {
-            log.tieredOffset = LogTier.UNKNOWN;
             truncation.startAt(log.localStartOffset());
         }
     }
@@ -172,17 +171,17 @@ public final class PartitionLog {
 
     /** The first offset that may be read. */
     public long logStartOffset() {
-        return log.logStartOffset;
+        return log.logStartOffset();
     }
 
     /** The log's start. If a damaged log without tiering has lost its oldest segments, the offset after them. */
     public long firstStoredOffset() {
-        return log.health.isDamaged() && !log.config.tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset;
+        return log.health.isDamaged() && !log.config().tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset();
     }
 
     /** The end of the written log. Staged batches count only for {@link #stagedEndOffset}. */
     public long logEndOffset() {
-        return log.logEndOffset;
+        return log.logEndOffset();
     }
 
     public long stagedEndOffset() {
@@ -191,14 +190,12 @@ public final class PartitionLog {
 
     /** After a restart, this is the log's local start until {@link #updateHighWatermark} is called. */
     public long highWatermark() {
-        return log.highWatermark;
+        return log.highWatermark();
     }
 
     /** Sets the high watermark, limited to the log's local start and end; returns the new value. */
     public long updateHighWatermark(long highWatermark) {
-        log.highWatermark = Math.clamp(highWatermark, log.localStartOffset(), log.logEndOffset);
-        log.producers.highWatermarkAdvanced(log.highWatermark);
-        return log.highWatermark;
+        return log.updateHighWatermark(highWatermark);
     }
 
     /** The high watermark, or the start of the first open transaction if that is lower. */
@@ -208,12 +205,12 @@ public final class PartitionLog {
 
     /** The first offset that consumers may not read yet, though it may be committed. Never below the log's start. */
     public long heldOffset() {
-        return Math.max(log.heldOffset, log.logStartOffset);
+        return Math.max(log.heldOffset(), log.logStartOffset());
     }
 
     /** Sets the {@link #heldOffset}. Retention and compaction stop there. */
     public void holdFrom(long offset) {
-        log.heldOffset = offset;
+        log.holdFrom(offset);
     }
 
     /** Records below this offset are on disk. Goes into {@code recovery-point-offset-checkpoint}. */
@@ -223,7 +220,7 @@ public final class PartitionLog {
 
     /** The end offset of an epoch, or of the largest known epoch before it. */
     public EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
-        return log.epochs.endOf(leaderEpoch, log.logEndOffset);
+        return log.epochs.endOf(leaderEpoch, log.logEndOffset());
     }
 
     // Appending.
@@ -285,7 +282,7 @@ public final class PartitionLog {
     public void roll(long nowMs) {
         guard.runOrTakeBack("rolling", () -> {
             appender.write();
-            appender.writer().roll(log.logEndOffset, nowMs);
+            appender.writer().roll(log.logEndOffset(), nowMs);
             return null;
         });
     }
@@ -354,7 +351,7 @@ public final class PartitionLog {
      * @throws Shortage when the flush has to be repeated later
      */
     public void flush() {
-        beginFlush(log.logEndOffset).ifPresent(this::run);
+        beginFlush(log.logEndOffset()).ifPresent(this::run);
     }
 
     private void run(FlushTask task) {
@@ -377,7 +374,7 @@ public final class PartitionLog {
      */
     public boolean advanceLogStartOffset(long offset) {
         log.checkUsable();
-        if (offset > log.highWatermark) {
+        if (offset > log.highWatermark()) {
             return false;
         }
         truncation.startAt(offset);
@@ -402,13 +399,13 @@ public final class PartitionLog {
             appender.write();
             reader.forget();
             compactor.noteTruncated(offset);
-            if (offset < log.logEndOffset) {
+            if (offset < log.logEndOffset()) {
                 truncation.truncateTo(offset, nowMs);
             } else {
                 // Forgets an epoch in which this broker became leader, but appended nothing.
-                log.epochs.endAt(log.logEndOffset);
+                log.epochs.endAt(log.logEndOffset());
             }
-            appender.restartAt(log.logEndOffset);
+            appender.restartAt(log.logEndOffset());
             return null;
         });
     }
@@ -479,7 +476,7 @@ public final class PartitionLog {
     private Optional<FlushTask> beginClose(boolean folderToo) {
         write();
         return guard.runRepeatable("closing", () -> {
-            if (!log.changed) {
+            if (!log.changed()) {
                 return Optional.empty();
             }
             log.segments.active().finish();
@@ -487,7 +484,7 @@ public final class PartitionLog {
             log.writeSnapshotAtEnd();
             if (!log.producers.isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.
-                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset));
+                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset()));
             }
             return Optional.of(flusher.beginLast(folderToo));
         });

@@ -108,8 +108,8 @@ public final class ColdReads {
 
     /** Makes all records that are in the log now count as not cached. They are checked before their next read. */
     public void distrust() {
-        log.cached.forget(log.logEndOffset);
-        log.lastWrite = null;
+        log.cached.forget(log.logEndOffset());
+        log.dropLastWrite();
     }
 
     /**
@@ -135,7 +135,7 @@ public final class ColdReads {
     /** True if the offset is in the log, and its records are probably not in memory. */
     private boolean isCold(long offset, int wanted) {
         return offset >= log.localStartOffset()
-                && offset < log.logEndOffset
+                && offset < log.logEndOffset()
                 && !log.cached.has(offset, wanted, log.environment.cacheClock().age());
     }
 

@@ -27,10 +27,10 @@ public final class LogReader {
     }
 
     public ReadResult read(long startOffset, int maxBytes, AtLeast atLeast, long upperBoundOffset) throws IOException {
-        if (startOffset < log.localStartOffset() || startOffset > log.logEndOffset) {
-            return new ReadResult.OffsetOutOfRange(startOffset, log.localStartOffset(), log.logEndOffset);
+        if (startOffset < log.localStartOffset() || startOffset > log.logEndOffset()) {
+            return new ReadResult.OffsetOutOfRange(startOffset, log.localStartOffset(), log.logEndOffset());
         }
-        long bound = Math.min(upperBoundOffset, log.logEndOffset);
+        long bound = Math.min(upperBoundOffset, log.logEndOffset());
         int index = log.segments.floor(startOffset);
         while (startOffset < bound
                 && index < log.segments.count()
@@ -39,7 +39,7 @@ public final class LogReader {
             Optional<BatchPlace> first = segment.find(startOffset);
             if (first.isPresent()) {
                 log.segments.active().expectReaders();
-                log.wasRead = true;
+                log.noteRead();
                 return slice(segment, index, first.get(), maxBytes, atLeast, bound);
             }
             // Compaction or a truncation has removed the rest of this segment's records.
@@ -63,14 +63,14 @@ public final class LogReader {
         }
         boolean followed =
                 index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() < bound;
-        LastWrites.Copy copy = log.environment.lastWrites().covering(log.lastWrite, segment, first.position(), length);
+        LastWrites.Copy copy = log.environment.lastWrites().covering(log.lastWrite(), segment, first.position(), length);
         return new LogSlice(segment.pinLog(), copy, segment.baseOffset(), first.position(), length, followed);
     }
 
     private int boundPosition(LogSegment segment, int index, long bound) throws IOException {
         boolean endsLater =
                 index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() <= bound;
-        if (endsLater || bound == log.logEndOffset) {
+        if (endsLater || bound == log.logEndOffset()) {
             return segment.sizeBytes();
         }
         if (bound != knownBound || segment != knownBoundSegment) {

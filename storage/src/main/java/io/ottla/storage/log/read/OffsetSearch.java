@@ -41,7 +41,7 @@ public final class OffsetSearch {
     /** The log's start, with the leader epoch there. */
     public FoundOffset earliest() {
         return new FoundOffset(
-                log.logStartOffset, -1, log.epochs.at(log.logStartOffset).orElse(-1));
+                log.logStartOffset(), -1, log.epochs.at(log.logStartOffset()).orElse(-1));
     }
 
     /**
@@ -55,7 +55,7 @@ public final class OffsetSearch {
 
     private TimestampSearch search(long timestampMs, long fromOffset) throws IOException {
         bytesRead = 0;
-        long startOffset = Math.max(fromOffset, log.logStartOffset);
+        long startOffset = Math.max(fromOffset, log.logStartOffset());
         for (int i = Math.max(0, log.segments.floor(startOffset)); i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);
             if (segment.maxTimestamp() >= timestampMs) {
@@ -111,7 +111,7 @@ public final class OffsetSearch {
 
     /** The header of the batch at the log's end; empty if the log is empty, or ends with a gap or damage. */
     public Optional<RecordBatch> lastBatch() {
-        long last = log.logEndOffset - 1;
+        long last = log.logEndOffset() - 1;
         return last < log.localStartOffset()
                 ? Optional.empty()
                 : guard.runRepeatable(

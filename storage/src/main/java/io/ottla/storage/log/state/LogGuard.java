@@ -88,7 +88,7 @@ public final class LogGuard {
         run("truncating", () -> {
             appender.discard();
             removal.run();
-            appender.restartAt(log.logEndOffset);
+            appender.restartAt(log.logEndOffset());
             return null;
         });
     }
@@ -142,13 +142,13 @@ public final class LogGuard {
     /** Clients that read only committed records get the records below this offset. */
     public long lastStableOffset() {
         OptionalLong unstable = unsettled ? unstableBefore : log.producers.firstUnstableOffset();
-        return Math.clamp(unstable.orElse(log.highWatermark), log.logStartOffset, log.highWatermark);
+        return Math.clamp(unstable.orElse(log.highWatermark()), log.logStartOffset(), log.highWatermark());
     }
 
     private void settle() throws IOException {
         if (unsettled) {
             truncation.takeBackUnwritten(appender.lastStagedMs());
-            appender.restartAt(log.logEndOffset);
+            appender.restartAt(log.logEndOffset());
             unsettled = false;
         }
     }

@@ -12,8 +12,6 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.SpaceGauge;
-import io.ottla.storage.log.partition.PartitionLog;
-import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
@@ -21,9 +19,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/** The state that the parts of a {@link PartitionLog} share. Belongs to the log's thread. */
+/**
+ * The state that the parts of a {@code PartitionLog} share. Only its own methods set its fields.
+ * Belongs to the log's thread.
+ */
 public final class LogState {
+    public static final long TIERED_OFFSET_UNKNOWN = -1;
+    public static final long NOTHING_HELD = Long.MAX_VALUE;
+
     public final TopicPartition partition;
     public final Path folder;
     public final LogEnvironment environment;
@@ -33,24 +38,24 @@ public final class LogState {
     public final LogEpochs epochs;
     public final LogHealth health;
     public final OwnFiles ownFiles;
-    public List<CutFile> cutFiles;
-    public LogConfig config;
-    public long logStartOffset;
-    public long logEndOffset;
-    public long highWatermark;
-    /** See {@link LogTier#tieredOffset}. */
-    public long tieredOffset = LogTier.UNKNOWN;
+    private List<CutFile> cutFiles;
+    private LogConfig config;
+    private long logStartOffset;
+    private long logEndOffset;
+    private long highWatermark;
+    /** See {@code LogTier.tieredOffset}. */
+    private long tieredOffset = TIERED_OFFSET_UNKNOWN;
     /** Retention and compaction leave the records from this offset on alone. */
-    public long heldOffset = PartitionLog.NOTHING_HELD;
+    private long heldOffset = NOTHING_HELD;
 
     /** True if anything has changed since the last clean close. */
-    public boolean changed;
+    private boolean changed;
 
     /** True if a power failure could undo changes to names in the folder. */
-    public boolean namesChanged;
+    private boolean namesChanged;
 
     /** True if a power failure could remove the partition's whole folder. */
-    public boolean folderUnflushed;
+    private boolean folderUnflushed;
 
     /** Tells if the data folder has space for more records. */
     public final SpaceGauge space;
@@ -58,10 +63,10 @@ public final class LogState {
     public final CachedOffsets cached;
 
     /** True if a reader has got records since the last write. It probably reads along. */
-    public boolean wasRead;
+    private boolean wasRead;
 
     /** Null unless the last write was copied for readers. */
-    public LastWrites.Write lastWrite;
+    private LastWrites.Write lastWrite;
 
     private StorageFailure failure;
 
@@ -172,11 +177,6 @@ public final class LogState {
         return Math.max(logStartOffset, segments.get(index).baseOffset());
     }
 
-    public void noteNamesChanged() {
-        namesChanged = true;
-        changed = true;
-    }
-
     /** The data folder that holds the partition's folder. */
     public Path logDir() {
         return logDirOf(folder);
@@ -190,6 +190,169 @@ public final class LogState {
         long most = Math.min(config.segments().jitterMs(), config.segments().ms());
         return most <= 0 ? 0 : environment.random().nextLong(most);
     }
+
+    public LogConfig config() {
+        return config;
+    }
+
+    public void configure(LogConfig config) {
+        this.config = config;
+        if (!config.tier().isEnabled()) {
+            tieredOffset = TIERED_OFFSET_UNKNOWN;
+        }
+    }
+
+    // Offsets.
+
+    public long logStartOffset() {
+        return logStartOffset;
+    }
+
+    public long logEndOffset() {
+        return logEndOffset;
+    }
+
+    public long highWatermark() {
+        return highWatermark;
+    }
+
+    public long tieredOffset() {
+        return tieredOffset;
+    }
+
+    public long heldOffset() {
+        return heldOffset;
+    }
+
+    public void advanceStartTo(long offset) {
+        logStartOffset = offset;
+        highWatermark = Math.max(highWatermark, offset);
+    }
+
+    /** Notes that the batches below {@code endOffset} are in the file. */
+    public void noteWritten(long endOffset) {
+        logEndOffset = endOffset;
+        wasRead = false;
+        changed = true;
+    }
+
+    /** Moves the end without a write, over a gap. */
+    public void moveEndTo(long offset) {
+        logEndOffset = offset;
+    }
+
+    /** Notes that the records from {@code offset} on were removed. */
+    public void noteTruncated(long offset) {
+        logEndOffset = offset;
+        logStartOffset = Math.min(logStartOffset, offset);
+        highWatermark = Math.min(highWatermark, offset);
+        tieredOffset = TIERED_OFFSET_UNKNOWN;
+    }
+
+    /** Notes that all segments were removed. {@link #noteRestarted} follows. */
+    public void noteEmptied(long startOffset) {
+        logStartOffset = startOffset;
+        tieredOffset = TIERED_OFFSET_UNKNOWN;
+    }
+
+    /** Notes that an emptied log has a new segment at {@code offset}. */
+    public void noteRestarted(long offset) {
+        logEndOffset = offset;
+        highWatermark = offset;
+    }
+
+    /** Sets the high watermark, limited to the log's local start and end; returns the new value. */
+    public long updateHighWatermark(long offset) {
+        highWatermark = Math.clamp(offset, localStartOffset(), logEndOffset);
+        producers.highWatermarkAdvanced(highWatermark);
+        return highWatermark;
+    }
+
+    public void setTieredOffset(long offset) {
+        tieredOffset = offset;
+    }
+
+    public void holdFrom(long offset) {
+        heldOffset = offset;
+    }
+
+    // What is not on disk yet.
+
+    public boolean changed() {
+        return changed;
+    }
+
+    public boolean namesChanged() {
+        return namesChanged;
+    }
+
+    public boolean folderUnflushed() {
+        return folderUnflushed;
+    }
+
+    public void noteChanged() {
+        changed = true;
+    }
+
+    public void noteNamesChanged() {
+        namesChanged = true;
+        changed = true;
+    }
+
+    /** Notes that the log's owner flushes the entry of the partition's folder in its data folder. */
+    public void leaveFolderToCaller() {
+        folderUnflushed = false;
+    }
+
+    /** Notes that a flush has taken over the names and the folder. */
+    public void noteFlushBegun() {
+        namesChanged = false;
+        folderUnflushed = false;
+    }
+
+    /** Leaves to the next flush what a postponed one had taken over. */
+    public void noteFlushPostponed(boolean hadNames, boolean hadFolder) {
+        namesChanged |= hadNames;
+        folderUnflushed |= hadFolder;
+    }
+
+    // Readers that read along.
+
+    public boolean wasRead() {
+        return wasRead;
+    }
+
+    public LastWrites.Write lastWrite() {
+        return lastWrite;
+    }
+
+    public void noteRead() {
+        wasRead = true;
+    }
+
+    public void keepLastWrite(LogSegment segment, LastWrites.Copy copy) {
+        lastWrite = environment.lastWrites().keep(segment, copy);
+    }
+
+    public void dropLastWrite() {
+        lastWrite = null;
+    }
+
+    // Cut files.
+
+    public List<CutFile> cutFiles() {
+        return cutFiles;
+    }
+
+    public void addCutFile(CutFile file) {
+        cutFiles = Stream.concat(cutFiles.stream(), Stream.of(file)).toList();
+    }
+
+    public void forgetCutFile(CutFile file) {
+        cutFiles = cutFiles.stream().filter(other -> !other.equals(file)).toList();
+    }
+
+    // Failures.
 
     /** Throws the failure that has ended the use of this log, if there was one. */
     public void checkUsable() {

@@ -178,24 +178,24 @@ public final class OwnFiles {
 
     /** Marks the start of a log that is, was or may become tiered. After a shortage, the next call tries again. */
     public void markStart() throws IOException {
-        TierConfig tier = log.config.tier();
-        if (markedStartOffset == log.logStartOffset
+        TierConfig tier = log.config().tier();
+        if (markedStartOffset == log.logStartOffset()
                 || !(tier.isEnabled() || tier.deletesOnDisable() || mayBecomeTiered || markedStartOffset > 0)) {
             return;
         }
         Disk disk = log.environment.disk();
         Path former = log.folder.resolve(MARK + markedStartOffset);
-        Path mark = log.folder.resolve(MARK + log.logStartOffset);
+        Path mark = log.folder.resolve(MARK + log.logStartOffset());
         try {
             if (disk.exists(former)) {
                 disk.rename(former, mark);
             } else {
                 disk.open(mark, Disk.Mode.CREATE).close();
             }
-            markedStartOffset = log.logStartOffset;
+            markedStartOffset = log.logStartOffset();
         } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             // A mark that is too high would delete records.
-            if (markedStartOffset > log.logStartOffset) {
+            if (markedStartOffset > log.logStartOffset()) {
                 disk.delete(former);
             }
         }

@@ -33,7 +33,7 @@ public final class ProducerReplay implements BatchVisitor {
     public static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
         ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
         new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
-                .rebuild(log.segments.all(), log.logStartOffset, offset, 0);
+                .rebuild(log.segments.all(), log.logStartOffset(), offset, 0);
         return then.snapshot();
     }
 

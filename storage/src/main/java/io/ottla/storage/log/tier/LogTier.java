@@ -23,7 +23,7 @@ import java.util.Optional;
  * <p>The leader epochs reach back to the log's start. Reads and searches of the log see only the records on disk.
  */
 public final class LogTier {
-    public static final long UNKNOWN = -1;
+    public static final long UNKNOWN = LogState.TIERED_OFFSET_UNKNOWN;
 
     private final PartitionLog owner;
     private final LogState log;
@@ -52,19 +52,19 @@ public final class LogTier {
 
     /** The records on disk below this offset are in the bucket too. {@link #UNKNOWN} after a start or a truncation. */
     public long tieredOffset() {
-        return log.tieredOffset;
+        return log.tieredOffset();
     }
 
     /** Allows retention to delete the segments below {@code offset} from the disk. */
     public void setTieredOffset(long offset) {
-        log.tieredOffset = offset;
+        log.setTieredOffset(offset);
     }
 
     /** The offset up to which retention would free the disk if all closed segments were uploaded. */
     public long expiredOffset(long nowMs) {
         int count = guard.runRepeatable("reading", () -> LogRetention.expiredLocally(log, nowMs));
         return Math.max(
-                log.logStartOffset,
+                log.logStartOffset(),
                 log.segments.get(Math.min(count, log.segments.count() - 1)).baseOffset());
     }
 
@@ -90,7 +90,7 @@ public final class LogTier {
             return Optional.empty();
         }
         long endOffset = log.endOfSegment(index);
-        if (endOffset <= log.logStartOffset
+        if (endOffset <= log.logStartOffset()
                 || endOffset > Math.min(owner.lastStableOffset(), owner.recoveryPoint())
                 || log.health.damage().stream()
                         .anyMatch(range -> range.fromOffset() < endOffset && range.toOffset() > baseOffset)) {
@@ -107,7 +107,7 @@ public final class LogTier {
 
     private LogPast pastBefore(long offset) {
         return new LogPast(
-                log.logStartOffset,
+                log.logStartOffset(),
                 offset,
                 log.epochs.entries(),
                 guard.runRepeatable("reading", () -> ProducerReplay.stateAt(log, offset)));
@@ -116,7 +116,7 @@ public final class LogTier {
     /** Adds the entries that come before all known epochs. A log that has lost its file of epochs lacks them. */
     public void addEarlierEpochs(List<EpochEntry> earlier) {
         log.epochs.prepend(earlier);
-        log.epochs.startAt(log.logStartOffset);
-        log.changed = true;
+        log.epochs.startAt(log.logStartOffset());
+        log.noteChanged();
     }
 }

@@ -39,14 +39,14 @@ class LogInvariantsTest {
     @Test
     void aWriteMovesTheLogEndForward() throws IOException {
         appender.stage(bed.batch("a"), new AppendRequest(AppendOrigin.CLIENT, 0, bed.nowMs));
-        log.logEndOffset = 1;
+        log.moveEndTo(1);
         assertBroken(appender::write, "a write moves the log's end forward (found 1, compared with 1)");
         assertThat(log.segments.active().sizeBytes()).isZero();
     }
 
     @Test
     void aSegmentBeginsWhereTheLastOneHasEnded() {
-        log.logEndOffset = 5;
+        log.moveEndTo(5);
         assertBroken(() -> appender.writer().roll(4, bed.nowMs), "a segment begins where the last one has ended");
     }
 
@@ -70,10 +70,10 @@ class LogInvariantsTest {
     @Test
     void theRecoveryPointIsNeverAboveTheLogEnd() throws IOException {
         assertBroken(() -> new LogFlusher(log, 1, bed.nowMs), "the recovery point");
-        log.logEndOffset = 2;
+        log.moveEndTo(2);
         FlushTask task = flusher.begin(2).orElseThrow();
         task.run();
-        log.logEndOffset = 1;
+        log.moveEndTo(1);
         assertBroken(() -> flusher.complete(task), "a flush never reaches above the log's end");
         assertThat(flusher.recoveryPoint()).isZero();
     }
