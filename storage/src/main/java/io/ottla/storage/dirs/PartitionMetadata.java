@@ -3,7 +3,7 @@ package io.ottla.storage.dirs;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** The file {@code partition.metadata} in a partition's folder, which holds the topic's id. */
 final class PartitionMetadata {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionMetadata.class);
-    static final String FILE_NAME = PartitionLog.METADATA_FILE_NAME;
+    static final String FILE_NAME = PartitionMetadataFile.NAME;
     private static final String VERSION = "version: ";
     private static final String TOPIC_ID = "topic_id: ";
 

@@ -3,6 +3,7 @@ package io.ottla.storage.log.append;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.environment.AppendMemory;
 import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.producer.AppendOrigin;
@@ -29,7 +30,7 @@ import java.util.OptionalLong;
  * <p>A transaction's marker is written at once, together with all batches staged before it. So is a new segment.
  * On a slow disk, both wait their turn in the {@link LogWriter}.
  */
-public final class LogAppender {
+public final class LogAppender implements LogGuard.Staging {
     /** While the budget has no room for another segment, the active one grows to this size at least. */
     private static final int CROWDED_SEGMENT_BYTES = 1 << 30;
 
@@ -249,6 +250,18 @@ public final class LogAppender {
         writer.write();
     }
 
+    /** Writes all staged batches as a step of its own, and brings the log's own files up to date. */
+    public void writeUnder(LogGuard guard) {
+        guard.begin("appending to");
+        try {
+            write();
+            log.ownFiles.afterChange();
+            log.ownFiles.markStart();
+        } catch (IOException refused) {
+            throw guard.takeBack("appending to", refused);
+        }
+    }
+
     public LogWriter writer() {
         return writer;
     }
@@ -280,17 +293,17 @@ public final class LogAppender {
         }
     }
 
-    /** The time at which a batch was last staged. */
+    @Override
     public long lastStagedMs() {
         return lastStagedMs;
     }
 
-    /** Lets the next batch begin at {@code endOffset}. Called after {@link #discard} or a truncation. */
+    @Override
     public void restartAt(long endOffset) {
         stagedEndOffset = endOffset;
     }
 
-    /** Drops the staged batches. If they were not written, {@link #restartAt} must follow before the next batch. */
+    @Override
     public void discard() {
         writer.discard();
     }

@@ -4,7 +4,8 @@ import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.Loggers;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.compact.LogCompactor;
+import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.BatchPlace;
@@ -32,16 +33,18 @@ import org.slf4j.Logger;
 public final class LogCuts {
     private static final Logger LOG = Loggers.of(LogCuts.class);
 
-    private final PartitionLog owner;
+    private final LogCutter cutter;
     private final LogState log;
     private final LogGuard guard;
-    private final LogTruncation truncation;
+    private final LogCompactor compactor;
+    private final ColdReads coldReads;
 
-    public LogCuts(PartitionLog owner, LogState log, LogGuard guard, LogTruncation truncation) {
-        this.owner = owner;
-        this.log = log;
-        this.guard = guard;
-        this.truncation = truncation;
+    public LogCuts(LogCutter cutter, ColdReads coldReads) {
+        this.cutter = cutter;
+        this.log = cutter.log;
+        this.guard = cutter.guard;
+        this.compactor = cutter.compactor;
+        this.coldReads = coldReads;
     }
 
     /** The files of earlier cuts. The list is immutable. */
@@ -65,13 +68,13 @@ public final class LogCuts {
 
     private boolean isCompacted() {
         return log.config().cleanup().compacts()
-                || owner.compactor().cleanedOffset().isPresent();
+                || compactor.cleanedOffset().isPresent();
     }
 
     /** Begins to remove the records from {@code offset} on, which is below the log's end. */
     public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
-        owner.write();
-        owner.compactor().cancel();
+        cutter.appender.writeUnder(guard);
+        compactor.cancel();
         // The time makes the names unique, even if the clock was set back.
         long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
         return guard.runRepeatable(
@@ -87,7 +90,7 @@ public final class LogCuts {
      * new leader still has the earlier ones, so all is copied again.
      */
     private boolean isCompactedBeyond(long offset) {
-        return owner.compactor().cleanedOffset().orElse(offset) > offset
+        return compactor.cleanedOffset().orElse(offset) > offset
                 || (isCompacted() && offset < log.highWatermark());
     }
 
@@ -124,7 +127,7 @@ public final class LogCuts {
                 pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
             }
         }
-        return new CutTask(log.folder, offset, reason, pieces, owner.coldReads().rewrites());
+        return new CutTask(log.folder, offset, reason, pieces, coldReads.rewrites());
     }
 
     private boolean removesAll(long offset, CutFile.Reason reason) {
@@ -139,8 +142,8 @@ public final class LogCuts {
                 ? log.segments.first().baseOffset()
                 : pieces.getLast().file().endOffset();
         return task.folder().equals(log.folder)
-                && task.rewrites() == owner.coldReads().rewrites()
-                && !owner.hasStaged()
+                && task.rewrites() == coldReads.rewrites()
+                && cutter.appender.isEmpty()
                 && endOffset == log.logEndOffset()
                 && pieces.stream()
                         .allMatch(piece ->
@@ -152,7 +155,7 @@ public final class LogCuts {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
         guard.run("truncating", () -> {
             log.ownFiles.beforeRemoval();
-            truncation.dropEmptyEnd(nowMs);
+            cutter.truncation.dropEmptyEnd(nowMs);
             for (CutTask.Piece piece : task.pieces().reversed()) {
                 keep(task, piece);
             }
@@ -160,9 +163,9 @@ public final class LogCuts {
             return null;
         });
         if (removesAll(task.offset(), task.reason())) {
-            owner.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset()), nowMs);
+            cutter.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset()), nowMs);
         } else {
-            owner.truncateTo(task.offset(), nowMs);
+            cutter.truncateTo(task.offset(), nowMs);
         }
     }
 

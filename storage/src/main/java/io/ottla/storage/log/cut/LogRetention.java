@@ -5,7 +5,7 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.log.append.LogAppender;
 import io.ottla.storage.log.flush.LogFlusher;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
@@ -24,31 +24,27 @@ import org.slf4j.Logger;
 public final class LogRetention {
     private static final Logger LOG = Loggers.of(LogRetention.class);
 
-    private final PartitionLog owner;
+    private final LogCutter cutter;
     private final LogState log;
     private final LogGuard guard;
     private final LogAppender appender;
     private final LogFlusher flusher;
     private final LogTruncation truncation;
+    private final ColdReads coldReads;
 
     /** The choice of the segments that a log without a bucket deletes. */
     private interface Choice {
         int count() throws IOException;
     }
 
-    public LogRetention(
-            PartitionLog owner,
-            LogState log,
-            LogGuard guard,
-            LogAppender appender,
-            LogFlusher flusher,
-            LogTruncation truncation) {
-        this.owner = owner;
-        this.log = log;
-        this.guard = guard;
-        this.appender = appender;
+    public LogRetention(LogCutter cutter, LogFlusher flusher, ColdReads coldReads) {
+        this.cutter = cutter;
+        this.log = cutter.log;
+        this.guard = cutter.guard;
+        this.appender = cutter.appender;
         this.flusher = flusher;
-        this.truncation = truncation;
+        this.truncation = cutter.truncation;
+        this.coldReads = coldReads;
     }
 
     /**
@@ -71,13 +67,13 @@ public final class LogRetention {
 
     /** Batches that wait for a slow disk stay staged, even after a shortage. */
     private int run(Choice choice, long nowMs) {
-        owner.cuts().expire(nowMs);
-        if (owner.compactor().isRunning()) {
+        new LogCuts(cutter, coldReads).expire(nowMs);
+        if (cutter.compactor.isRunning()) {
             // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
             // compaction, retention is applied again.
             return 0;
         }
-        owner.forgetReads();
+        cutter.reader.forget();
         String doing = "deleting old segments of";
         if (appender.writer().background() != null) {
             return guard.runRepeatable(doing, () -> delete(choice, nowMs));

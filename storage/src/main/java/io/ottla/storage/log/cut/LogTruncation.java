@@ -7,6 +7,7 @@ import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.segment.LogSegment;
@@ -19,7 +20,7 @@ import java.util.List;
  * Removes records from a log, at its start or at its end. Appended batches stay in memory until they are written. They
  * must be written or discarded before any call except {@link #startAt}. Used by one {@code PartitionLog}.
  */
-public final class LogTruncation {
+public final class LogTruncation implements LogGuard.Undo {
 
     private final LogState log;
     private final LogFlusher flusher;
@@ -84,7 +85,7 @@ public final class LogTruncation {
         }
     }
 
-    /** Removes what a failed write has left in the files. Rebuilds the producer state without the unwritten batches. */
+    @Override
     public void takeBackUnwritten(long nowMs) throws IOException {
         log.noteChanged();
         if (log.segments.active().baseOffset() > log.logEndOffset()) {

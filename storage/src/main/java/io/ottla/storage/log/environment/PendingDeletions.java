@@ -3,8 +3,8 @@ package io.ottla.storage.log.environment;
 import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.StorageFailure;
-import io.ottla.storage.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,11 +66,11 @@ public final class PendingDeletions {
         /** Deletes the file with the topic's id last, so that an interrupted deletion can be recognised. */
         private static void empty(Disk disk, Path folder) throws IOException {
             for (String name : disk.list(folder)) {
-                if (!name.equals(PartitionLog.METADATA_FILE_NAME)) {
+                if (!name.equals(PartitionMetadataFile.NAME)) {
                     disk.delete(folder.resolve(name));
                 }
             }
-            disk.delete(folder.resolve(PartitionLog.METADATA_FILE_NAME));
+            disk.delete(folder.resolve(PartitionMetadataFile.NAME));
         }
     }
 

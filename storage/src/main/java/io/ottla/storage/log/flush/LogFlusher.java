@@ -1,7 +1,7 @@
 package io.ottla.storage.log.flush;
 
 import io.ottla.storage.Invariant;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.PinnedFile;
@@ -216,7 +216,7 @@ public final class LogFlusher {
     private List<Path> takeUnflushedFiles() {
         List<Path> files = new ArrayList<>(unflushedFiles);
         if (metadataUnflushed) {
-            files.add(log.folder.resolve(PartitionLog.METADATA_FILE_NAME));
+            files.add(log.folder.resolve(PartitionMetadataFile.NAME));
         }
         unflushedFiles = List.of();
         metadataUnflushed = false;

@@ -10,6 +10,7 @@ import io.ottla.storage.log.append.LogAppender;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.cut.LogCuts;
+import io.ottla.storage.log.cut.LogCutter;
 import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.cut.LogTruncation;
 import io.ottla.storage.log.environment.LogEnvironment;
@@ -58,9 +59,6 @@ import java.util.OptionalLong;
  * </ul>
  */
 public final class PartitionLog {
-    /** The file in a partition's folder that holds the topic's id. */
-    public static final String METADATA_FILE_NAME = "partition.metadata";
-
     /** The {@link #heldOffset} of a log that holds no records back. */
     public static final long NOTHING_HELD = LogState.NOTHING_HELD;
 
@@ -147,11 +145,11 @@ public final class PartitionLog {
 
     /** Truncates the log without losing the records. */
     public LogCuts cuts() {
-        return new LogCuts(this, log, guard, truncation);
+        return new LogCuts(cutter(), coldReads);
     }
 
     public LogTier tier() {
-        return new LogTier(this, log, guard);
+        return new LogTier(log, guard, flusher);
     }
 
     public BackgroundWrites writes() {
@@ -258,14 +256,7 @@ public final class PartitionLog {
      * @throws Shortage when the batches could not be written; they are no longer staged
      */
     public void write() {
-        guard.begin("appending to");
-        try {
-            appender.write();
-            log.ownFiles.afterChange();
-            log.ownFiles.markStart();
-        } catch (IOException refused) {
-            throw guard.takeBack("appending to", refused);
-        }
+        appender.writeUnder(guard);
     }
 
     /** True if batches are staged and not written. */
@@ -381,13 +372,9 @@ public final class PartitionLog {
         return true;
     }
 
-    public void forgetReads() {
-        reader.forget();
-    }
-
     /** Deletes the oldest segments. */
     public LogRetention retention() {
-        return new LogRetention(this, log, guard, appender, flusher, truncation);
+        return new LogRetention(cutter(), flusher, coldReads);
     }
 
     /**
@@ -395,19 +382,7 @@ public final class PartitionLog {
      * point before it appends again.
      */
     public void truncateTo(long offset, long nowMs) {
-        guard.run("truncating", () -> {
-            appender.write();
-            reader.forget();
-            compactor.noteTruncated(offset);
-            if (offset < log.logEndOffset()) {
-                truncation.truncateTo(offset, nowMs);
-            } else {
-                // Forgets an epoch in which this broker became leader, but appended nothing.
-                log.epochs.endAt(log.logEndOffset());
-            }
-            appender.restartAt(log.logEndOffset());
-            return null;
-        });
+        cutter().truncateTo(offset, nowMs);
     }
 
     /**
@@ -415,22 +390,16 @@ public final class PartitionLog {
      * offset}, too. The caller writes them to their checkpoints.
      */
     public void truncateFullyAndStartAt(long offset, long nowMs) {
-        restartAt(offset, () -> truncation.restartAt(offset, nowMs));
+        cutter().truncateFullyAndStartAt(offset, nowMs);
     }
 
     /** Like {@link #truncateFullyAndStartAt}, for a tiered log that is not {@linkplain #isBusy busy}. */
     public void continueAfter(LogPast past, long nowMs) {
-        guard.runRepeatable("truncating", () -> {
-            truncation.prepare(past, nowMs);
-            return null;
-        });
-        restartAt(past.endOffset(), () -> truncation.continueAfter(past, nowMs));
+        cutter().continueAfter(past, nowMs);
     }
 
-    private void restartAt(long offset, LogGuard.Change removal) {
-        reader.forget();
-        compactor.noteTruncated(offset);
-        guard.restart(removal);
+    private LogCutter cutter() {
+        return new LogCutter(log, guard, appender, reader, compactor, truncation);
     }
 
     // Moving to another data folder.

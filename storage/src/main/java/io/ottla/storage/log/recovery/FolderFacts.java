@@ -4,7 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.segment.LogSegment;
@@ -30,7 +30,7 @@ record FolderFacts(
     static FolderFacts gather(Disk disk, RecoveryRequest request, Optional<ExpectedLog> ofReplica) throws IOException {
         ExpectedLog expected = ofReplica.orElse(NOTHING);
         List<String> all = disk.list(request.folder());
-        if (!request.cleanShutdown() && all.equals(List.of(PartitionLog.METADATA_FILE_NAME))) {
+        if (!request.cleanShutdown() && all.equals(List.of(PartitionMetadataFile.NAME))) {
             finishCreation(disk, request.folder());
         }
         var list = OwnFiles.takeList(disk, request.folder(), all, expected.evidence() == Evidence.SEGMENT_LIST);
@@ -43,7 +43,7 @@ record FolderFacts(
      * of the same name could take over the log.
      */
     private static void finishCreation(Disk disk, Path folder) throws IOException {
-        try (DiskFile file = disk.open(folder.resolve(PartitionLog.METADATA_FILE_NAME), Disk.Mode.WRITE)) {
+        try (DiskFile file = disk.open(folder.resolve(PartitionMetadataFile.NAME), Disk.Mode.WRITE)) {
             file.force();
         }
         disk.forceDirectory(folder);

@@ -4,8 +4,6 @@ import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
-import io.ottla.storage.log.append.LogAppender;
-import io.ottla.storage.log.cut.LogTruncation;
 import java.io.IOException;
 import java.util.OptionalLong;
 
@@ -22,8 +20,8 @@ import java.util.OptionalLong;
  */
 public final class LogGuard {
     private final LogState log;
-    private final LogAppender appender;
-    private final LogTruncation truncation;
+    private final Staging staging;
+    private final Undo undo;
     /** True if the files may contain parts of a failed append. */
     private boolean unsettled;
     /**
@@ -32,10 +30,28 @@ public final class LogGuard {
      */
     private OptionalLong unstableBefore = OptionalLong.empty();
 
-    public LogGuard(LogState log, LogAppender appender, LogTruncation truncation) {
+    public LogGuard(LogState log, Staging staging, Undo undo) {
         this.log = log;
-        this.appender = appender;
-        this.truncation = truncation;
+        this.staging = staging;
+        this.undo = undo;
+    }
+
+    /** The batches that are not written yet. */
+    public interface Staging {
+        /** The time at which a batch was last staged. */
+        long lastStagedMs();
+
+        /** Drops the staged batches. If they were not written, {@link #restartAt} must follow before the next batch. */
+        void discard();
+
+        /** Lets the next batch begin at {@code endOffset}. Called after {@link #discard} or a truncation. */
+        void restartAt(long endOffset);
+    }
+
+    /** Restores the files after a failed append. */
+    public interface Undo {
+        /** Removes what a failed write has left in the files. Rebuilds the producer state without the unwritten batches. */
+        void takeBackUnwritten(long nowMs) throws IOException;
     }
 
     /** A step that uses the disk. */
@@ -86,9 +102,9 @@ public final class LogGuard {
     /** Runs a step that removes all records, and drops the staged ones. Any error ends the use of the log. */
     public void restart(Change removal) {
         run("truncating", () -> {
-            appender.discard();
+            staging.discard();
             removal.run();
-            appender.restartAt(log.logEndOffset());
+            staging.restartAt(log.logEndOffset());
             return null;
         });
     }
@@ -123,8 +139,8 @@ public final class LogGuard {
         if (!(refused instanceof ShortageException shortage)) {
             return giveUp(doing, refused);
         }
-        appender.discard();
-        log.noteShortage(shortage, appender.lastStagedMs());
+        staging.discard();
+        log.noteShortage(shortage, staging.lastStagedMs());
         unstableBefore = log.producers.firstUnstableOffset();
         unsettled = true;
         try {
@@ -147,14 +163,14 @@ public final class LogGuard {
 
     private void settle() throws IOException {
         if (unsettled) {
-            truncation.takeBackUnwritten(appender.lastStagedMs());
-            appender.restartAt(log.logEndOffset());
+            undo.takeBackUnwritten(staging.lastStagedMs());
+            staging.restartAt(log.logEndOffset());
             unsettled = false;
         }
     }
 
     private StorageFailure giveUp(String doing, IOException refused) {
-        appender.discard();
+        staging.discard();
         return log.fail(doing, refused);
     }
 

@@ -3,7 +3,7 @@ package io.ottla.storage.log.tier;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.cut.LogRetention;
-import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
@@ -25,14 +25,14 @@ import java.util.Optional;
 public final class LogTier {
     public static final long UNKNOWN = LogState.TIERED_OFFSET_UNKNOWN;
 
-    private final PartitionLog owner;
     private final LogState log;
     private final LogGuard guard;
+    private final LogFlusher flusher;
 
-    public LogTier(PartitionLog owner, LogState log, LogGuard guard) {
-        this.owner = owner;
+    public LogTier(LogState log, LogGuard guard, LogFlusher flusher) {
         this.log = log;
         this.guard = guard;
+        this.flusher = flusher;
     }
 
     /** Marks the log's start even without tiering, since that may be turned on while the broker is down. */
@@ -91,7 +91,7 @@ public final class LogTier {
         }
         long endOffset = log.endOfSegment(index);
         if (endOffset <= log.logStartOffset()
-                || endOffset > Math.min(owner.lastStableOffset(), owner.recoveryPoint())
+                || endOffset > Math.min(guard.lastStableOffset(), flusher.recoveryPoint())
                 || log.health.damage().stream()
                         .anyMatch(range -> range.fromOffset() < endOffset && range.toOffset() > baseOffset)) {
             return Optional.empty();

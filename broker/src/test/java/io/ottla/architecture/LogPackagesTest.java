@@ -1,0 +1,29 @@
+package io.ottla.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import io.ottla.storage.log.state.LogState;
+import org.junit.jupiter.api.Test;
+
+/** Checks the borders within {@code storage.log}. */
+class LogPackagesTest {
+    @Test
+    void packagesOfTheLogHaveNoCycles() {
+        JavaClasses log = ProductionClasses.ALL.that(resideInAPackage("io.ottla.storage.log.."));
+        slices().matching("io.ottla.storage.(**)").should().beFreeOfCycles().check(log);
+    }
+
+    @Test
+    void onlyLogStateSetsItsFields() {
+        fields().that()
+                .areDeclaredIn(LogState.class)
+                .and()
+                .areNotFinal()
+                .should()
+                .bePrivate()
+                .check(ProductionClasses.ALL);
+    }
+}
