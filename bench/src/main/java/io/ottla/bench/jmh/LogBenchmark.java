@@ -109,8 +109,8 @@ public class LogBenchmark {
 
     @TearDown
     public void delete() throws IOException {
-        appended.abandon();
-        searched.abandon();
+        appended.closing().abandon();
+        searched.closing().abandon();
         TemporaryFolders.delete(List.of(folder));
     }
 

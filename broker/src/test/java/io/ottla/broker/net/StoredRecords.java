@@ -74,7 +74,7 @@ final class StoredRecords {
 
     /** Closes the log. Files held by slices stay open. */
     void close() {
-        log.close();
+        log.closing().close();
     }
 
     /** A response with one partition for each slice. */

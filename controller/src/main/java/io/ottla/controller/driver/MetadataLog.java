@@ -88,7 +88,7 @@ final class MetadataLog implements AutoCloseable {
         PartitionLog log = new PartitionLog(LogRecovery.recover(disk, request), config, environment);
         if (log.sizeBytes() > 0) {
             // After a kill, the last records may be in the page cache only. The first fetch reports them as stored.
-            log.flush();
+            log.flushes().flushAll();
         }
         return new MetadataLog(disk, deletions, log, folder);
     }
@@ -279,7 +279,7 @@ final class MetadataLog implements AutoCloseable {
 
     /** Syncs all that is written. */
     void sync() {
-        log.flush();
+        log.flushes().flushAll();
         committed.write(nextOffset);
         syncedOffset = nextOffset;
         stagedBytes = 0;
@@ -344,11 +344,11 @@ final class MetadataLog implements AutoCloseable {
     public void close() {
         deletions.takeAll().forEach(this::run);
         try {
-            log.close();
+            log.closing().close();
         } catch (Shortage shortage) {
             // All records are synced. Only files that make the next start faster are missing.
             LOG.warn("Cannot close the metadata log cleanly; the next start recovers it: {}", shortage.getMessage());
-            log.abandon();
+            log.closing().abandon();
         }
         committed.close();
         highWatermark.close();
@@ -356,7 +356,7 @@ final class MetadataLog implements AutoCloseable {
 
     /** Closes the files without writing to them, after a failure. */
     void abandon() {
-        log.abandon();
+        log.closing().abandon();
         committed.close();
         highWatermark.close();
     }

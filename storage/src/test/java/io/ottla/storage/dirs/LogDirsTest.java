@@ -61,7 +61,7 @@ class LogDirsTest {
         append(log);
         log.updateHighWatermark(1);
         log.advanceLogStartOffset(1);
-        log.close();
+        log.closing().close();
         LogDir dir = dirs.dirOf(partition).orElseThrow();
         dir.write(OffsetCheckpoint.RECOVERY_POINT, Map.of(partition, log.recoveryPoint()));
         dir.write(OffsetCheckpoint.LOG_START_OFFSET, Map.of(partition, log.logStartOffset()));
@@ -91,7 +91,7 @@ class LogDirsTest {
         append(log);
         long firstBytes = log.sizeBytes();
         append(log);
-        log.close();
+        log.closing().close();
         LogDir dir = dirs.dirOf(PARTITION).orElseThrow();
         dir.write(OffsetCheckpoint.RECOVERY_POINT, Map.of(PARTITION, log.recoveryPoint()));
         dirs.markCleanShutdown(42, Set.of());
@@ -162,7 +162,7 @@ class LogDirsTest {
         TopicPartition partition = new TopicPartition("t", 0);
         PartitionLog log = own(create(dirs, partition));
         append(log);
-        log.abandon();
+        log.closing().abandon();
         PendingDeletions.Deletion deletion =
                 dirs.delete(partition, new Uuid(0xabcL, 1), 1000, 60_000).orElseThrow();
         assertThat(deletion.dueMs()).isEqualTo(61_000);
@@ -179,7 +179,7 @@ class LogDirsTest {
     void finishesDeletionsAfterARestart() throws Exception {
         LogDirs dirs = bed.open();
         TopicPartition partition = new TopicPartition("t", 0);
-        own(create(dirs, partition)).abandon();
+        own(create(dirs, partition)).closing().abandon();
         dirs.delete(partition, TOPIC, 0, 60_000);
         dirs.close();
         LogDirs again = bed.open();

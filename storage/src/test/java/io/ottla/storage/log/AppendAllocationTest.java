@@ -32,7 +32,7 @@ class AppendAllocationTest {
         append(bed, batch, APPENDS);
         long perAppend = (threads.getCurrentThreadAllocatedBytes() - before) / APPENDS;
         assertThat(perAppend).isLessThan(BYTES_MOST);
-        bed.log.abandon();
+        bed.log.closing().abandon();
     }
 
     private static void append(LogTestBed bed, ByteBuffer batch, int times) {

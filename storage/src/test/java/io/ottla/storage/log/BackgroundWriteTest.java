@@ -95,7 +95,7 @@ class BackgroundWriteTest {
         }
 
         Map<String, ByteBuffer> files() throws IOException {
-            bed.log.close();
+            bed.log.closing().close();
             Map<String, ByteBuffer> files = new TreeMap<>();
             for (String name : bed.names()) {
                 files.put(name, bed.simulatedDisk().content(bed.folder.resolve(name)));

@@ -62,7 +62,7 @@ class ChangedTransactionIndexTest {
         if (isRolled) {
             bed.log.roll(bed.nowMs);
         }
-        bed.log.close();
+        bed.log.closing().close();
         Path index = bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.TRANSACTION_INDEX));
         if (isDeleted) {
             bed.disk.delete(index);
@@ -95,14 +95,14 @@ class ChangedTransactionIndexTest {
 
     @Test
     void aSoundIndexIsKeptOverAppendsAndTruncations() {
-        bed.log.close();
+        bed.log.closing().close();
         bed.own(recover()).log.health().watch(() -> {});
         abort(1);
-        bed.log.close();
+        bed.log.closing().close();
         RecoveredLog appended = recover();
         bed.own(appended).log.health().watch(() -> {});
         bed.log.truncateTo(2, bed.nowMs);
-        bed.log.close();
+        bed.log.closing().close();
 
         assertThat(appended.files().unchanged()).isTrue();
         assertThat(recover().files().unchanged()).isTrue();

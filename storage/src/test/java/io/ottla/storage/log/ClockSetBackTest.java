@@ -19,9 +19,9 @@ class ClockSetBackTest {
         bed.with("flush.ms", 500).open();
         bed.append("a");
         bed.nowMs -= HOUR_MS;
-        assertThat(bed.log.dueFlush(bed.nowMs)).isEmpty();
-        assertThat(bed.log.dueFlush(bed.nowMs + 499)).isEmpty();
-        assertThat(bed.log.dueFlush(bed.nowMs + 500)).isPresent();
+        assertThat(bed.log.flushes().due(bed.nowMs)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs + 499)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs + 500)).isPresent();
     }
 
     @Test

@@ -100,7 +100,7 @@ class CompactionDifferentialTest {
                 }
             }
         }
-        bed.log.close();
+        bed.log.closing().close();
     }
 
     private static void finish(LogTestBed bed, long mapBytes) {

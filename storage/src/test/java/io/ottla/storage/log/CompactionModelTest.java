@@ -198,7 +198,7 @@ class CompactionModelTest {
 
     private void restart() {
         bed.cleanedOffset = bed.log.compactor().cleanedOffset();
-        bed.log.close();
+        bed.log.closing().close();
         reopen(modelEnd, true);
     }
 

@@ -330,9 +330,9 @@ class CompactionTest {
         bed.append(bed.keyed("a", "1"));
         bed.append(bed.keyed("a", "2").producer(7, (short) 0, 0).transactional());
         roll();
-        FlushTask flush = bed.log.dueFlush(bed.nowMs).orElseThrow();
+        FlushTask flush = bed.log.flushes().due(bed.nowMs).orElseThrow();
         flush.run();
-        bed.log.completeFlush(flush);
+        bed.log.flushes().complete(flush);
         mark(7, true);
         return bed.log.recoveryPoint();
     }

@@ -81,7 +81,7 @@ abstract class CrashScenario {
 
     /** Stops cleanly, and starts again. */
     void restart() throws Exception {
-        log.close();
+        log.closing().close();
         allIsDurable();
         checkpoint();
         dirs.markCleanShutdown(5, Set.of());
@@ -111,7 +111,7 @@ abstract class CrashScenario {
     }
 
     void flush() {
-        log.flush();
+        log.flushes().flushAll();
         allIsDurable();
     }
 

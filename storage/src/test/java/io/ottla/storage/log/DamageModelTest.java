@@ -61,7 +61,7 @@ class DamageModelTest {
         boolean gaps = random.nextInt(3) == 0;
         List<Written> all = fill(bed, random, gaps);
         long end = bed.log.logEndOffset();
-        bed.log.close();
+        bed.log.closing().close();
 
         Written damaged = all.get(random.nextInt(all.size()));
         int bit = random.nextInt(

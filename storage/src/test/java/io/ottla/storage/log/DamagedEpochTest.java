@@ -25,7 +25,7 @@ class DamagedEpochTest {
         appendDamaged(2);
         appendDamaged(2);
         bed.log.roll(bed.nowMs);
-        bed.log.flush();
+        bed.log.flushes().flushAll();
     }
 
     @Test

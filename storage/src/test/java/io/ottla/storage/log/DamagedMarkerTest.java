@@ -42,7 +42,7 @@ class DamagedMarkerTest {
         damageEnd();
         bed.log.roll(bed.nowMs);
         bed.append("plain");
-        bed.log.close();
+        bed.log.closing().close();
         loseTimeIndex();
 
         bed.open(0, 3, true);

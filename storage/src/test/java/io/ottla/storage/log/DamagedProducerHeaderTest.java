@@ -35,7 +35,7 @@ class DamagedProducerHeaderTest {
     @MethodSource("bitsOfTheProducer")
     void aStartLeavesTheBatchOut(int bit) throws IOException {
         long position = appendTwoOfTheProducer();
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         flip(position, bit);
 
         bed.disk = bed.simulatedDisk().afterKill();
@@ -55,7 +55,7 @@ class DamagedProducerHeaderTest {
         long position = appendTwoOfTheProducer();
         long writtenMs = bed.log.producers().producer(PRODUCER).orElseThrow().lastTimestampMs();
         long expiryMs = writtenMs + ProducerSettings.DEFAULTS.producerIdExpirationMs();
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         flip(position, bit);
 
         bed.disk = bed.simulatedDisk().afterKill();

@@ -36,7 +36,7 @@ class EndedTransactionTest {
         for (int i = 0; i < 5; i++) {
             replaceAndCompact("x");
         }
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         long checkpointed = bed.log.recoveryPoint();
         // Before the next checkpoint, compaction merges more records into the segment that holds the recovery point.
         replaceAndCompact("y");

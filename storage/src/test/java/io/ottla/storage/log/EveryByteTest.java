@@ -59,7 +59,7 @@ class EveryByteTest {
             }
         }
         recoveryPoint = bed.log.logEndOffset();
-        bed.log.close();
+        bed.log.closing().close();
         intact = bed.simulatedDisk();
     }
 
@@ -121,7 +121,7 @@ class EveryByteTest {
         assertThat(offset).isEqualTo(bed.log.logEndOffset() - 1);
         bed.log.roll(bed.nowMs);
         bed.compact();
-        bed.log.close();
+        bed.log.closing().close();
     }
 
     /** Reads the log as a fetch does: data from the disk is checked first. */

@@ -36,8 +36,8 @@ class FailureTest {
         assertThatThrownBy(() -> bed.stage(bed.batch("c"))).isInstanceOf(StorageFailure.class);
         assertThatThrownBy(bed.log::write).isInstanceOf(StorageFailure.class);
         assertThatThrownBy(() -> bed.log.read(0, 1, AtLeast.ONE_BATCH, 1)).isInstanceOf(StorageFailure.class);
-        assertThatThrownBy(bed.log::close).isInstanceOf(StorageFailure.class);
-        bed.log.abandon();
+        assertThatThrownBy(bed.log.closing()::close).isInstanceOf(StorageFailure.class);
+        bed.log.closing().abandon();
         assertThat(bed.simulatedDisk().openFiles()).isZero();
     }
 

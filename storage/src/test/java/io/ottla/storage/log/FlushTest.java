@@ -18,13 +18,13 @@ class FlushTest {
     void movesTheRecoveryPointWhenTheFlushIsCompleted() {
         bed.open();
         bed.append("a", "b");
-        FlushTask task = bed.log.beginFlush(2).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(2).orElseThrow();
         assertThat(task.upToOffset()).isEqualTo(2);
         assertThat(bed.log.recoveryPoint()).isZero();
         bed.append("c");
         task.run();
         assertThat(bed.log.recoveryPoint()).isZero();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         assertThat(bed.log.recoveryPoint()).isEqualTo(2);
         bed.disk = bed.simulatedDisk().afterPowerLoss();
         bed.open(0, 2, false);
@@ -34,14 +34,14 @@ class FlushTest {
     @Test
     void runsOneFlushAtATimeAndOnlyIfNeeded() {
         bed.open();
-        assertThat(bed.log.beginFlush(100)).isEmpty();
+        assertThat(bed.log.flushes().begin(100)).isEmpty();
         bed.append("a");
-        FlushTask task = bed.log.beginFlush(100).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(100).orElseThrow();
         assertThat(task.upToOffset()).isEqualTo(1);
         bed.append("b");
-        assertThat(bed.log.beginFlush(2)).isEmpty();
+        assertThat(bed.log.flushes().begin(2)).isEmpty();
         task.run();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         bed.flush();
         assertThat(bed.log.recoveryPoint()).isEqualTo(2);
     }
@@ -50,37 +50,37 @@ class FlushTest {
     void isDueAfterTheConfiguredNumberOfRecords() {
         bed.with("flush.messages", 3).open();
         bed.append("a", "b");
-        assertThat(bed.log.dueFlush(bed.nowMs)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs)).isEmpty();
         bed.append("c");
-        assertThat(bed.log.dueFlush(bed.nowMs)).isPresent();
+        assertThat(bed.log.flushes().due(bed.nowMs)).isPresent();
     }
 
     @Test
     void isDueAfterTheConfiguredTime() {
         bed.with("flush.ms", 500).open();
         bed.nowMs += 10_000;
-        assertThat(bed.log.dueFlush(bed.nowMs)).as("nothing to flush").isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs)).as("nothing to flush").isEmpty();
         bed.append("a");
-        assertThat(bed.log.dueFlush(bed.nowMs + 499)).isEmpty();
-        FlushTask task = bed.log.dueFlush(bed.nowMs + 500).orElseThrow();
+        assertThat(bed.log.flushes().due(bed.nowMs + 499)).isEmpty();
+        FlushTask task = bed.log.flushes().due(bed.nowMs + 500).orElseThrow();
         task.run();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         assertThat(bed.log.recoveryPoint()).isEqualTo(1);
-        assertThat(bed.log.dueFlush(bed.nowMs + 2000)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs + 2000)).isEmpty();
     }
 
     @Test
     void isDueWhenASegmentWasClosed() {
         bed.open();
         bed.append("a");
-        assertThat(bed.log.dueFlush(bed.nowMs)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs)).isEmpty();
         bed.log.roll(bed.nowMs);
         bed.append("b");
-        FlushTask task = bed.log.dueFlush(bed.nowMs).orElseThrow();
+        FlushTask task = bed.log.flushes().due(bed.nowMs).orElseThrow();
         task.run();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         assertThat(bed.log.recoveryPoint()).isEqualTo(1);
-        assertThat(bed.log.dueFlush(bed.nowMs)).isEmpty();
+        assertThat(bed.log.flushes().due(bed.nowMs)).isEmpty();
     }
 
     @Test
@@ -88,12 +88,12 @@ class FlushTest {
         bed.open();
         bed.append("a");
         bed.append("b");
-        FlushTask task = bed.log.beginFlush(2).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(2).orElseThrow();
         bed.log.truncateTo(1, bed.nowMs);
         bed.append("other");
         bed.append("c");
         task.run();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         assertThat(bed.log.recoveryPoint()).isZero();
         bed.flush();
         assertThat(bed.log.recoveryPoint()).isEqualTo(3);
@@ -103,8 +103,8 @@ class FlushTest {
     void ignoresALogThatWasDeletedMeanwhile() throws IOException {
         bed.open();
         bed.append("a");
-        FlushTask task = bed.log.beginFlush(1).orElseThrow();
-        bed.log.abandon();
+        FlushTask task = bed.log.flushes().begin(1).orElseThrow();
+        bed.log.closing().abandon();
         bed.disk.rename(bed.folder, bed.folder.resolveSibling("t-0.x-delete"));
         task.run();
         assertThat(bed.simulatedDisk().openFiles()).isZero();
@@ -114,7 +114,7 @@ class FlushTest {
     void theFailureNamesTheDataFolder() {
         bed.open();
         bed.append("a");
-        FlushTask task = bed.log.beginFlush(1).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(1).orElseThrow();
         bed.simulatedDisk()
                 .inject((operation, path) -> operation == Operation.FORCE
                         ? Optional.of(new IOException("Input/output error"))
@@ -125,7 +125,7 @@ class FlushTest {
                         failure -> assertThat(failure.logDir()).isEqualTo(LogTestBed.LOG_DIR))
                 .hasMessageContaining("t-0")
                 .hasMessageContaining("Input/output error");
-        bed.log.abandon();
+        bed.log.closing().abandon();
         assertThat(bed.simulatedDisk().openFiles()).isZero();
     }
 
@@ -152,7 +152,7 @@ class FlushTest {
                 other.log.write();
             }
             long end = other.log.logEndOffset();
-            other.log.close();
+            other.log.closing().close();
             other.disk = other.simulatedDisk().afterPowerLoss();
             other.open(0, end, true);
             assertThat(other.log.logEndOffset()).isEqualTo(end);
@@ -168,7 +168,7 @@ class FlushTest {
         bed.append("a");
         bed.restart();
         long before = bed.simulatedDisk().operations();
-        bed.log.close();
+        bed.log.closing().close();
         assertThat(bed.simulatedDisk().operations()).isEqualTo(before);
     }
 
@@ -179,9 +179,9 @@ class FlushTest {
         // The segment's index cannot hold this offset, so the log rolls.
         gapped.stage(gapped.replicated(1L << 40, 0, "b"), AppendOrigin.REPLICATION);
 
-        FlushTask task = gapped.log.dueFlush(gapped.nowMs).orElseThrow();
+        FlushTask task = gapped.log.flushes().due(gapped.nowMs).orElseThrow();
         task.run();
-        gapped.log.completeFlush(task);
+        gapped.log.flushes().complete(task);
 
         assertThat(gapped.log.recoveryPoint()).isEqualTo(1);
     }

@@ -16,7 +16,7 @@ class FlushedRecordsTest {
         for (int i = 0; i < RECORDS; i++) {
             bed.append("value " + i);
         }
-        bed.log.close();
+        bed.log.closing().close();
         String second = logs(bed).get(1);
         long batchBytes = bed.batch("value 1").remaining();
         bed.simulatedDisk().flipBit(bed.folder.resolve(second), 8 * (batchBytes + 9));
@@ -41,7 +41,7 @@ class FlushedRecordsTest {
             }
             bed.log.updateHighWatermark(RECORDS);
             bed.log.advanceLogStartOffset(40);
-            bed.log.flush();
+            bed.log.flushes().flushAll();
 
             bed.disk = bed.simulatedDisk().afterPowerLoss();
             bed.open(40, bed.log.recoveryPoint(), false);

@@ -149,13 +149,13 @@ class FullDiskTest {
             bed.append(numbered(i));
         }
         leaveRoomFor(0);
-        assertThatThrownBy(bed.log::beginClose)
+        assertThatThrownBy(bed.log.closing()::begin)
                 .isInstanceOfSatisfying(
                         Shortage.class,
                         full -> assertThat(full.concernsLogDir()).isFalse());
-        FlushTask task = bed.log.beginFlush(20).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(20).orElseThrow();
         task.run();
-        bed.log.endClose(task);
+        bed.log.closing().end(task);
         bed.disk = bed.simulatedDisk().afterPowerLoss();
         bed.open(0, 0, false);
         assertThat(bed.readAll(0)).hasSize(20);
@@ -200,13 +200,13 @@ class FullDiskTest {
         bed.open();
         bed.append("a");
         leaveRoomFor(0);
-        FlushTask task = bed.log.beginFlush(1).orElseThrow();
+        FlushTask task = bed.log.flushes().begin(1).orElseThrow();
         task.run();
-        bed.log.completeFlush(task);
+        bed.log.flushes().complete(task);
         assertThat(task.isPostponed()).isTrue();
         assertThat(bed.log.recoveryPoint()).isZero();
         makeRoom();
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         assertThat(bed.log.recoveryPoint()).isEqualTo(1);
         bed.disk = bed.simulatedDisk().afterPowerLoss();
         bed.open(0, 1, false);

@@ -26,6 +26,6 @@ class IdleLogTest {
 
         assertThat(text.get()).isNull();
         assertThat(log.folder()).isEqualTo(temp.resolve("t-0"));
-        log.abandon();
+        log.closing().abandon();
     }
 }

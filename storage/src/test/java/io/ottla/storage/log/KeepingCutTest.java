@@ -33,7 +33,7 @@ class KeepingCutTest {
             }
         }
         bed.log.updateHighWatermark(9);
-        bed.log.flush();
+        bed.log.flushes().flushAll();
     }
 
     private void cut(long offset, CutFile.Reason reason) {

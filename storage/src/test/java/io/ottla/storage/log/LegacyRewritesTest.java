@@ -69,7 +69,7 @@ class LegacyRewritesTest {
         compact();
         assertThat(read(bed)).isSubsetOf(before).map(Found::text).containsExactly("a=2", "b=", "e=1", "c=2", "d=2");
 
-        bed.log.close();
+        bed.log.closing().close();
         bed.open(0, 0, false);
         compactAfterTombstonesExpire();
         assertThat(read(bed.restart())).map(Found::text).containsExactly("a=2", "e=1", "c=2", "d=2", "z=1");

@@ -160,7 +160,7 @@ class LogModelTest {
 
     private void restart() {
         long end = bed.log.logEndOffset();
-        bed.log.close();
+        bed.log.closing().close();
         reopen(end, true);
     }
 

@@ -26,7 +26,7 @@ class LogRecoveryTest {
     void readsOnlyTheEndAfterACleanStop() {
         fill(50);
         long end = bed.log.logEndOffset();
-        bed.log.close();
+        bed.log.closing().close();
         long[] logReads = {0};
         bed.simulatedDisk().inject((operation, path) -> {
             if (operation == SimulatedDisk.Operation.READ && path.toString().endsWith(".log")) {
@@ -161,7 +161,7 @@ class LogRecoveryTest {
     @Test
     void rebuildsMissingIndexFiles() throws IOException {
         fill(50);
-        bed.log.close();
+        bed.log.closing().close();
         Map<String, Long> before = Map.of("index", indexBytes(".index"), "timeindex", indexBytes(".timeindex"));
         for (String name : bed.names()) {
             if (name.endsWith(".index") || name.endsWith(".timeindex")) {
@@ -170,7 +170,7 @@ class LogRecoveryTest {
         }
         bed.open(0, 50, true);
         assertThat(bed.readAll(0)).hasSize(50);
-        bed.log.close();
+        bed.log.closing().close();
         assertThat(Map.of("index", indexBytes(".index"), "timeindex", indexBytes(".timeindex")))
                 .isEqualTo(before);
     }
@@ -184,7 +184,7 @@ class LogRecoveryTest {
         for (String suffix : new String[] {".index", ".timeindex"}) {
             bed = LogTestBed.simulated(1).with("segment.bytes", 600).with("index.interval.bytes", 100);
             fill(50);
-            bed.log.close();
+            bed.log.closing().close();
             long before = indexBytes(suffix);
             truncateFile(FIRST + suffix, 0);
             bed.open(0, 50, true);
@@ -206,7 +206,7 @@ class LogRecoveryTest {
                 bed.nowMs++;
                 bed.append(run == 0 ? "first" : "x".repeat(size));
                 long end = bed.log.logEndOffset();
-                bed.log.close();
+                bed.log.closing().close();
                 RecoveredLog found = bed.recover(0, end, true);
                 assertThat(found.files().unchanged())
                         .as("clean after run %d with records of %d bytes", run, size)
@@ -219,7 +219,7 @@ class LogRecoveryTest {
     @Test
     void rebuildsAnIndexFileOfAnImpossibleSize() throws IOException {
         fill(50);
-        bed.log.close();
+        bed.log.closing().close();
         try (DiskFile index = bed.disk.open(bed.folder.resolve(FIRST + ".index"), Disk.Mode.WRITE)) {
             index.write(index.size(), ByteBuffer.allocate(3));
         }
@@ -232,7 +232,7 @@ class LogRecoveryTest {
     @Test
     void deletesLeftoverFiles() throws IOException {
         fill(3);
-        bed.log.close();
+        bed.log.closing().close();
         for (String name :
                 new String[] {FIRST + ".log.deleted", "00000000000000000077.log.cleaned", "00000000000000000099.index"
                 }) {
@@ -252,7 +252,7 @@ class LogRecoveryTest {
     @Test
     void finishesAnInterruptedCompaction() throws IOException {
         fill(20);
-        bed.log.close();
+        bed.log.closing().close();
         bed.disk.rename(bed.folder.resolve(FIRST + ".log"), bed.folder.resolve(FIRST + ".log.swap"));
         bed.open(0, 20, true);
         assertThat(bed.names()).contains(FIRST + ".log").noneMatch(name -> name.endsWith(".swap"));
@@ -266,7 +266,7 @@ class LogRecoveryTest {
             bed.stage(bed.builder("value " + i).producer(5, (short) 0, i).build());
             bed.log.write();
         }
-        bed.log.close();
+        bed.log.closing().close();
         for (String name : bed.names()) {
             if (name.endsWith(".snapshot")) {
                 bed.simulatedDisk().flipBit(bed.folder.resolve(name), 8 * 12);
@@ -283,7 +283,7 @@ class LogRecoveryTest {
         bed.open();
         bed.log.stage(bed.batch("a"), AppendOrigin.CLIENT, 2, bed.nowMs);
         bed.log.stage(bed.batch("b"), AppendOrigin.CLIENT, 7, bed.nowMs);
-        bed.log.close();
+        bed.log.closing().close();
         bed.disk.delete(bed.folder.resolve("leader-epoch-checkpoint"));
         bed.open(0, 2, true);
         assertThat(bed.log.epochs().at(0)).hasValue(2);
@@ -293,7 +293,7 @@ class LogRecoveryTest {
     @Test
     void emptiesALogThatEndsBeforeItsStart() {
         fill(3);
-        bed.log.close();
+        bed.log.closing().close();
         bed.open(100, 3, true);
         assertThat(bed.log.logStartOffset()).isEqualTo(100);
         assertThat(bed.log.logEndOffset()).isEqualTo(100);

@@ -132,7 +132,7 @@ public final class LogTestBed {
         long start = log.logStartOffset();
         long end = log.logEndOffset();
         cleanedOffset = log.compactor().cleanedOffset();
-        log.close();
+        log.closing().close();
         return open(start, end, true);
     }
 
@@ -270,7 +270,7 @@ public final class LogTestBed {
     }
 
     boolean compact(long mapBytes) {
-        log.flush();
+        log.flushes().flushAll();
         log.updateHighWatermark(log.logEndOffset());
         Optional<DirtyRange> due = log.compactor().due(nowMs);
         due.ifPresent(range -> run(log.compactor().begin(range, tools(mapBytes), nowMs)));
@@ -340,7 +340,7 @@ public final class LogTestBed {
     }
 
     void flush() {
-        log.flush();
+        log.flushes().flushAll();
     }
 
     void deleteDue() {

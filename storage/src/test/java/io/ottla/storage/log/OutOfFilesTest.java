@@ -45,9 +45,9 @@ class OutOfFilesTest {
         allowOpenFiles(250);
 
         for (int step = 0; step < 10; step++) {
-            bed.log.dueFlush(bed.nowMs).ifPresent(flush -> {
+            bed.log.flushes().due(bed.nowMs).ifPresent(flush -> {
                 flush.run();
-                bed.log.completeFlush(flush);
+                bed.log.flushes().complete(flush);
             });
         }
 
@@ -120,9 +120,9 @@ class OutOfFilesTest {
         bed.log.roll(bed.nowMs);
         bed.append("c");
         allowOpenFiles(2);
-        assertThatThrownBy(() -> bed.log.beginFlush(3)).isInstanceOf(Shortage.class);
+        assertThatThrownBy(() -> bed.log.flushes().begin(3)).isInstanceOf(Shortage.class);
         allowOpenFiles(Integer.MAX_VALUE);
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         bed.disk = bed.simulatedDisk().afterPowerLoss();
         bed.open(0, 3, false);
         assertThat(bed.readAll(0)).hasSize(3);

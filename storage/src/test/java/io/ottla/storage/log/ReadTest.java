@@ -181,7 +181,7 @@ class ReadTest {
         for (int i = 0; i < 100; i++) {
             bed.append(value);
         }
-        bed.log.close();
+        bed.log.closing().close();
         try (DiskFile index = bed.disk.open(bed.folder.resolve("00000000000000000000.index"), Disk.Mode.WRITE)) {
             index.truncate(0);
             index.write(

@@ -152,7 +152,7 @@ class ReferenceFormatTest {
             bed.log.write();
         }
         bed.log.updateHighWatermark(bed.log.logEndOffset());
-        bed.log.close();
+        bed.log.closing().close();
         return bed.folder;
     }
 

@@ -74,7 +74,7 @@ class ReusedFilesTest {
         LogTestBed bed = LogTestBed.simulated(1).open();
         copy(bed, bed.builder("a").producer(5, (short) 0, 0).transactional().build());
         copy(bed, LogTestBed.marker(5, (short) 0, false, bed.nowMs));
-        bed.log.close();
+        bed.log.closing().close();
         return bed;
     }
 

@@ -105,7 +105,7 @@ class RollTest {
             bed.append("a");
         }
         assertThat(bed.log.segmentCount()).isBetween(4, 9);
-        bed.log.close();
+        bed.log.closing().close();
         assertThat(bed.names().stream().filter(name -> name.endsWith(".index")).toList())
                 .allSatisfy(name -> assertThat(
                                 bed.disk.stat(bed.folder.resolve(name)).sizeBytes())
@@ -158,7 +158,7 @@ class RollTest {
             bed.nowMs++;
             bed.append("value " + i);
         }
-        bed.log.close();
+        bed.log.closing().close();
         for (String name : bed.names()) {
             long size = bed.disk.stat(bed.folder.resolve(name)).sizeBytes();
             if (name.endsWith(".index")) {

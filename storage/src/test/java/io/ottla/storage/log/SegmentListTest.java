@@ -72,7 +72,7 @@ class SegmentListTest {
             bed.append(bed.keyed("key", "value"));
         }
         bed.log.updateHighWatermark(4);
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         return bed;
     }
 

@@ -72,7 +72,7 @@ class TieredLogTest {
     }
 
     private void startAfterKill() {
-        bed.log.abandon();
+        bed.log.closing().abandon();
         bed.open(0, 0, false);
     }
 
@@ -241,9 +241,9 @@ class TieredLogTest {
         startAfterKill();
         bed.log.updateHighWatermark(3);
         assertThat(bed.log.tier().upload(0)).isEmpty();
-        FlushTask flush = bed.log.dueFlush(bed.nowMs).orElseThrow();
+        FlushTask flush = bed.log.flushes().due(bed.nowMs).orElseThrow();
         flush.run();
-        bed.log.completeFlush(flush);
+        bed.log.flushes().complete(flush);
         assertThat(bed.log.tier().upload(0)).isPresent();
         assertThat(bed.log.tier().upload(3)).isEmpty();
     }
@@ -283,7 +283,7 @@ class TieredLogTest {
     @Test
     void aCleanStopOfKafkaDoesNotMakeRemoteRecordsCountAsLost() {
         freeDiskUpTo(2);
-        bed.log.close();
+        bed.log.closing().close();
         bed.own(LogRecovery.recover(
                 bed.disk,
                 RecoveryRequest.ofNew(
@@ -325,7 +325,7 @@ class TieredLogTest {
 
     @Test
     void aDeletionThatIsInterruptedTwiceIsNoLoss() throws IOException {
-        bed.log.abandon();
+        bed.log.closing().abandon();
         Path first = bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.LOG));
         bed.disk.rename(first, first.resolveSibling(first.getFileName() + ".deleted"));
         failOn(SimulatedDisk.Operation.DELETE, "index");

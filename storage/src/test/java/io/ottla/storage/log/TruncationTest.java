@@ -63,7 +63,7 @@ class TruncationTest {
         bed.stage(bed.builder("b").producer(5, (short) 0, 1).build());
         bed.stage(bed.builder("c").producer(6, (short) 0, 0).build());
         bed.log.write();
-        bed.log.flush();
+        bed.log.flushes().flushAll();
         bed.log.updateHighWatermark(3);
         bed.log.truncateTo(1, bed.nowMs);
         assertThat(bed.log.recoveryPoint()).isEqualTo(1);

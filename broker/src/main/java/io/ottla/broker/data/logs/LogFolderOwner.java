@@ -324,7 +324,7 @@ final class LogFolderOwner {
         table.shard().sendEvenIfFull(turn -> {
             table.lifecycle()
                     .remove(name, topicId, turn)
-                    .ifPresent(partition -> partition.log().abandon());
+                    .ifPresent(partition -> partition.log().closing().abandon());
             then.run();
         });
     }

@@ -288,7 +288,7 @@ final class ShardMoves {
             move.swap().run(table.environment().disk());
             partition.moveTo(moved);
         } finally {
-            (partition.log() == moved ? before : moved).abandon();
+            (partition.log() == moved ? before : moved).closing().abandon();
         }
         moves.remove(move.partition(), move);
         LOG.info("Moved {} to {}", move.partition(), move.future().dir());

@@ -52,7 +52,7 @@ final class LogCloser {
         Optional<FlushTask> last = beginClose(partition);
         if (last.isEmpty()) {
             partition.settle(turn.steadyMs());
-            partition.log().abandon();
+            partition.log().closing().abandon();
             return;
         }
         FlushTask task = last.get();
@@ -67,10 +67,10 @@ final class LogCloser {
      */
     private Optional<FlushTask> beginClose(Partition partition) {
         try {
-            return partition.log().beginClose();
+            return partition.log().closing().begin();
         } catch (Shortage shortage) {
             leaveToRecovery(partition, shortage);
-            return partition.log().beginFlush(partition.log().logEndOffset());
+            return partition.log().flushes().begin(partition.log().logEndOffset());
         }
     }
 
@@ -89,7 +89,7 @@ final class LogCloser {
                 if (task.isPostponed()) {
                     leaveToRecovery(partition, task.postponedFor());
                 }
-                partition.log().endClose(task);
+                partition.log().closing().end(task);
                 partition.settle(turn.steadyMs());
                 table.dirtyCheckpoints().note(partition);
             });

@@ -228,7 +228,7 @@ public final class PartitionFailures {
     private void takeOffline(Partition partition, ShardTurn turn) {
         noteUnclosed(partition);
         table.takeOffline(partition, turn);
-        partition.log().abandon();
+        partition.log().closing().abandon();
     }
 
     /** Remembers that the data folder of this log was not closed cleanly, so that the next start recovers it. */

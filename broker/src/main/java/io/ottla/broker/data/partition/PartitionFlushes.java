@@ -82,7 +82,7 @@ final class PartitionFlushes {
 
     private void begin(Partition partition, ShardTurn turn) {
         try {
-            partition.log().dueFlush(turn.nowMs()).ifPresent(task -> run(partition, task));
+            partition.log().flushes().due(turn.nowMs()).ifPresent(task -> run(partition, task));
         } catch (Shortage shortage) {
             LOG.warn("Postponed the flush of {}: {}", partition, shortage.getMessage());
             tryLater(partition, turn);
@@ -101,7 +101,7 @@ final class PartitionFlushes {
         if (stopped) {
             // The log can be closed only after this flush.
             task.run();
-            partition.log().completeFlush(task);
+            partition.log().flushes().complete(task);
             return;
         }
         running.put(task, new CompletableFuture<>());
@@ -114,7 +114,7 @@ final class PartitionFlushes {
         if (failure.isPresent()) {
             table.failures().failed(partition, failure.get(), turn);
         } else if (table.online(partition.name()) == partition) {
-            partition.log().completeFlush(task);
+            partition.log().flushes().complete(task);
             if (task.isPostponed()) {
                 tryLater(partition, turn);
             } else {

@@ -35,7 +35,7 @@ enum ForcedCompaction {
             return false;
         }
         log.roll(turn.nowMs());
-        log.flush();
+        log.flushes().flushAll();
         table.touch(partition, turn);
         Optional<DirtyRange> range = rangeWithoutLag(partition, turn.nowMs());
         if (range.isEmpty()) {

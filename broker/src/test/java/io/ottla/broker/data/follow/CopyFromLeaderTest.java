@@ -212,7 +212,7 @@ class CopyFromLeaderTest {
     @Test
     void aRecoveryPointThatWasLoweredIsStored() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
-        partition.log().flush();
+        partition.log().flushes().flushAll();
 
         divergeAtOffsetOne();
 
@@ -222,7 +222,7 @@ class CopyFromLeaderTest {
     @Test
     void aNewLeaderEpochAlsoWaitsUntilTheRecoveryPointIsStored() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
-        partition.log().flush();
+        partition.log().flushes().flushAll();
         List<Runnable> held = new ArrayList<>();
         store = held::add;
         answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));

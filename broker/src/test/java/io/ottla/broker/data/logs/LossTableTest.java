@@ -127,9 +127,9 @@ class LossTableTest {
                 log.stage(batch(), AppendOrigin.CLIENT, 0, 0);
                 log.write();
             }
-            log.flush();
+            log.flushes().flushAll();
             if (isStopped) {
-                log.close();
+                log.closing().close();
             }
             return first.afterKill();
         }

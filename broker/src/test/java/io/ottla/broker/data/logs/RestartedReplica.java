@@ -138,7 +138,7 @@ final class RestartedReplica {
 
     /** Cuts the power at a moment when all records are flushed. */
     RestartedReplica losePower() {
-        log().flush();
+        log().flushes().flushAll();
         disk = disk.afterPowerLoss();
         return this;
     }

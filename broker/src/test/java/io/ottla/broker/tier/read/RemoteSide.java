@@ -71,7 +71,7 @@ public final class RemoteSide implements Pool {
         broker.setConfig(topic, "retention.ms", "-1");
         broker.setConfig(topic, "remote.storage.enable", "true");
         PartitionLog log = broker.partition(topic, partition).log();
-        log.flush();
+        log.flushes().flushAll();
         pass(4);
         broker.setConfig(
                 topic,

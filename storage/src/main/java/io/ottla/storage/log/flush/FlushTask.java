@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Forces a log to disk up to an offset. The log's owner creates the task, any thread may {@link #run} it, and the owner
- * then calls {@code PartitionLog.completeFlush}. A log has only one flush at a time.
+ * then calls {@link LogFlushes#complete}. A log has only one flush at a time.
  */
 public final class FlushTask {
     /**

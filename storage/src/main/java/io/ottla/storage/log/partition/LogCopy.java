@@ -148,7 +148,7 @@ public final class LogCopy {
 
     /** Syncs the copy to disk. */
     public void flush() {
-        copy.flush();
+        copy.flushes().flushAll();
     }
 
     /**
@@ -163,11 +163,11 @@ public final class LogCopy {
             copy.producers().restore(known, copy.logEndOffset());
             copy.roll(nowMs);
         }
-        copy.close();
+        copy.closing().close();
     }
 
     /** Closes the copy without finishing it. */
     public void abandon() {
-        copy.abandon();
+        copy.closing().abandon();
     }
 }

@@ -15,8 +15,8 @@ import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.cut.LogTruncation;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.SpaceGauge;
-import io.ottla.storage.log.flush.FlushTask;
 import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.flush.LogFlushes;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.BatchWalk;
 import io.ottla.storage.log.read.ColdReads;
@@ -43,8 +43,9 @@ import java.util.OptionalLong;
 /**
  * The log of one partition. One thread owns it and calls all methods. They wait for no other, except for {@link #writes}.
  *
- * <p>Appending, reading, flushing and truncating are methods of this class. Other jobs have a class each:
- * {@link #epochs}, {@link #search}, {@link #compactor}, {@link #coldReads}, {@link #producers}, {@link #tier}.
+ * <p>Appending, reading and truncating are methods of this class. Other jobs have a class each: {@link #flushes},
+ * {@link #closing}, {@link #cuts}, {@link #retention}, {@link #epochs}, {@link #search}, {@link #compactor},
+ * {@link #coldReads}, {@link #producers}, {@link #tier}.
  *
  * <p>The methods throw:
  *
@@ -146,6 +147,14 @@ public final class PartitionLog {
     /** Truncates the log without losing the records. */
     public LogCuts cuts() {
         return new LogCuts(cutter(), coldReads);
+    }
+
+    public LogFlushes flushes() {
+        return new LogFlushes(log, guard, flusher);
+    }
+
+    public LogClosing closing() {
+        return new LogClosing(log, guard, appender, flusher, compactor);
     }
 
     public LogTier tier() {
@@ -313,48 +322,6 @@ public final class PartitionLog {
         return log.health.isDamaged() && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
     }
 
-    // Flushing.
-
-    /**
-     * Begins a flush if one is due. A flush is due when a segment was closed, or when {@code flush.messages} or {@code
-     * flush.ms} asks for it. The caller runs the flush on another thread and then calls {@link #completeFlush}.
-     */
-    public Optional<FlushTask> dueFlush(long nowMs) {
-        return guard.runRepeatable("flushing", () -> flusher.due(nowMs));
-    }
-
-    /**
-     * Begins a flush of all records below {@code upToOffset}, even if none is due. The caller runs it as for {@link
-     * #dueFlush}. Empty when another flush is running, or when the records are on disk.
-     */
-    public Optional<FlushTask> beginFlush(long upToOffset) {
-        return guard.runRepeatable("flushing", () -> flusher.begin(upToOffset));
-    }
-
-    /** Ends a flush that has run, and moves the recovery point. */
-    public void completeFlush(FlushTask task) {
-        flusher.complete(task);
-    }
-
-    /**
-     * Flushes the whole log on the calling thread. No other flush may be running.
-     *
-     * @throws Shortage when the flush has to be repeated later
-     */
-    public void flush() {
-        beginFlush(log.logEndOffset()).ifPresent(this::run);
-    }
-
-    private void run(FlushTask task) {
-        task.run();
-        completeFlush(task);
-        if (task.isPostponed()) {
-            guard.runRepeatable("flushing", () -> {
-                throw task.postponedFor();
-            });
-        }
-    }
-
     // Removing records.
 
     /**
@@ -423,65 +390,5 @@ public final class PartitionLog {
      */
     public RecoveredLog continuedIn(RecoveredLog copy, Path folder, OptionalLong cleanedOffset) {
         return log.continuedIn(copy, folder, cleanedOffset);
-    }
-
-    // Closing.
-
-    /**
-     * Begins a clean close: writes everything, with a producer snapshot, so that the next start need not read the log.
-     * The caller runs the returned flush on another thread and then calls {@link #endClose}. Empty when nothing has
-     * changed since the log was opened. The caller then calls {@link #abandon}. No other flush may be running.
-     *
-     * <p>The entry of the partition's folder in its data folder is not flushed. {@code LogDirs.markCleanShutdown}
-     * flushes the entries of all partitions together.
-     *
-     * @throws Shortage when the disk is full or too many files are open. The caller can still flush the records. The
-     *     next start then recovers the log
-     */
-    public Optional<FlushTask> beginClose() {
-        return beginClose(false);
-    }
-
-    private Optional<FlushTask> beginClose(boolean folderToo) {
-        write();
-        return guard.runRepeatable("closing", () -> {
-            if (!log.changed()) {
-                return Optional.empty();
-            }
-            log.segments.active().finish();
-            log.ownFiles.atClose();
-            log.writeSnapshotAtEnd();
-            if (!log.producers.isEmpty()) {
-                // An empty snapshot is not flushed. Losing it does no harm.
-                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset()));
-            }
-            return Optional.of(flusher.beginLast(folderToo));
-        });
-    }
-
-    /** Closes the log after the flush that {@link #beginClose} returned has run. */
-    public void endClose(FlushTask task) {
-        completeFlush(task);
-        abandon();
-    }
-
-    /**
-     * Closes the log cleanly, on the calling thread.
-     *
-     * @throws Shortage when the log could not be closed; call this method again later
-     */
-    public void close() {
-        beginClose(true).ifPresent(this::run);
-        abandon();
-    }
-
-    /**
-     * Closes all files without writing. Used when there is nothing to write, before the folder is deleted, and after
-     * the data folder has failed.
-     */
-    public void abandon() {
-        compactor.cancel();
-        appender.discard();
-        log.segments.close();
     }
 }

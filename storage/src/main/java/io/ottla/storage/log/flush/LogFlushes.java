@@ -1,0 +1,63 @@
+package io.ottla.storage.log.flush;
+
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import java.util.Optional;
+
+/** Begins and completes the flushes of a log. Used by the log's thread. */
+public final class LogFlushes {
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogFlusher flusher;
+
+    public LogFlushes(LogState log, LogGuard guard, LogFlusher flusher) {
+        this.log = log;
+        this.guard = guard;
+        this.flusher = flusher;
+    }
+
+    /**
+     * Begins a flush if one is due. A flush is due when a segment was closed, or when {@code flush.messages} or {@code
+     * flush.ms} asks for it. The caller runs the flush on another thread and then calls {@link #complete}.
+     */
+    public Optional<FlushTask> due(long nowMs) {
+        return guard.runRepeatable("flushing", () -> flusher.due(nowMs));
+    }
+
+    /**
+     * Begins a flush of all records below {@code upToOffset}, even if none is due. The caller runs it as for {@link
+     * #due}. Empty when another flush is running, or when the records are on disk.
+     */
+    public Optional<FlushTask> begin(long upToOffset) {
+        return guard.runRepeatable("flushing", () -> flusher.begin(upToOffset));
+    }
+
+    /** Ends a flush that has run, and moves the recovery point. */
+    public void complete(FlushTask task) {
+        flusher.complete(task);
+    }
+
+    /**
+     * Flushes the whole log on the calling thread. No other flush may be running.
+     *
+     * @throws Shortage when the flush has to be repeated later
+     */
+    public void flushAll() {
+        begin(log.logEndOffset()).ifPresent(this::run);
+    }
+
+    /**
+     * Runs a flush on the calling thread, and completes it.
+     *
+     * @throws Shortage when the flush has to be repeated later
+     */
+    public void run(FlushTask task) {
+        task.run();
+        complete(task);
+        if (task.isPostponed()) {
+            guard.runRepeatable("flushing", () -> {
+                throw task.postponedFor();
+            });
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.ottla.storage.log.partition;
+
+import io.ottla.storage.log.append.LogAppender;
+import io.ottla.storage.log.compact.LogCompactor;
+import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.flush.LogFlushes;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import java.util.Optional;
+
+/** Closes a log, cleanly or without writing. Used by the log's thread. */
+public final class LogClosing {
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogAppender appender;
+    private final LogFlusher flusher;
+    private final LogCompactor compactor;
+
+    LogClosing(LogState log, LogGuard guard, LogAppender appender, LogFlusher flusher, LogCompactor compactor) {
+        this.log = log;
+        this.guard = guard;
+        this.appender = appender;
+        this.flusher = flusher;
+        this.compactor = compactor;
+    }
+
+    /**
+     * Begins a clean close: writes everything, with a producer snapshot, so that the next start need not read the log.
+     * The caller runs the returned flush on another thread and then calls {@link #end}. Empty when nothing has
+     * changed since the log was opened. The caller then calls {@link #abandon}. No other flush may be running.
+     *
+     * <p>The entry of the partition's folder in its data folder is not flushed. {@code LogDirs.markCleanShutdown}
+     * flushes the entries of all partitions together.
+     *
+     * @throws Shortage when the disk is full or too many files are open. The caller can still flush the records. The
+     *     next start then recovers the log
+     */
+    public Optional<FlushTask> begin() {
+        return begin(false);
+    }
+
+    private Optional<FlushTask> begin(boolean folderToo) {
+        appender.writeUnder(guard);
+        return guard.runRepeatable("closing", () -> {
+            if (!log.changed()) {
+                return Optional.empty();
+            }
+            log.segments.active().finish();
+            log.ownFiles.atClose();
+            log.writeSnapshotAtEnd();
+            if (!log.producers.isEmpty()) {
+                // An empty snapshot is not flushed. Losing it does no harm.
+                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset()));
+            }
+            return Optional.of(flusher.beginLast(folderToo));
+        });
+    }
+
+    /** Closes the log after the flush that {@link #begin} returned has run. */
+    public void end(FlushTask task) {
+        flusher.complete(task);
+        abandon();
+    }
+
+    /**
+     * Closes the log cleanly, on the calling thread.
+     *
+     * @throws Shortage when the log could not be closed; call this method again later
+     */
+    public void close() {
+        begin(true).ifPresent(new LogFlushes(log, guard, flusher)::run);
+        abandon();
+    }
+
+    /**
+     * Closes all files without writing. Used when there is nothing to write, before the folder is deleted, and after
+     * the data folder has failed.
+     */
+    public void abandon() {
+        compactor.cancel();
+        appender.discard();
+        log.segments.close();
+    }
+}
