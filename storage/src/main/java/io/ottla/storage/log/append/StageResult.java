@@ -24,12 +24,12 @@ public sealed interface StageResult {
         long logStartOffset();
 
         @Override
-        public default ErrorCode error() {
+        default ErrorCode error() {
             return ErrorCode.NONE;
         }
 
         @Override
-        public default String message() {
+        default String message() {
             return null;
         }
     }

@@ -267,7 +267,9 @@ public final class LogCompactor {
                 log.environment.files(), log.folder, cleaned, old.getLast().createdMs(), 0);
         log.segments.replace(first, old.size(), replacement);
         log.noteNamesChanged();
-        log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
+        log.environment
+                .deletions()
+                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
         reader.forget();
         log.ownFiles.afterChange();
     }

@@ -4,6 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
     /**
      * Syncs the segments, and copies the piece that cannot be kept by a rename.
      *
-     * @throws StorageFailure when the disk refuses; a {@code Shortage} if it has no room
+     * @throws StorageFailure when the disk refuses; a {@link Shortage} if it has no room
      */
     public void run(Disk disk) {
         try {

@@ -67,8 +67,7 @@ public final class LogCuts {
     }
 
     private boolean isCompacted() {
-        return log.config().cleanup().compacts()
-                || compactor.cleanedOffset().isPresent();
+        return log.config().cleanup().compacts() || compactor.cleanedOffset().isPresent();
     }
 
     /** Begins to remove the records from {@code offset} on, which is below the log's end. */
@@ -90,8 +89,7 @@ public final class LogCuts {
      * new leader still has the earlier ones, so all is copied again.
      */
     private boolean isCompactedBeyond(long offset) {
-        return compactor.cleanedOffset().orElse(offset) > offset
-                || (isCompacted() && offset < log.highWatermark());
+        return compactor.cleanedOffset().orElse(offset) > offset || (isCompacted() && offset < log.highWatermark());
     }
 
     /**
@@ -115,8 +113,9 @@ public final class LogCuts {
 
     private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
         boolean isWhole = removesAll(offset, reason);
-        int committedEpoch =
-                log.epochs.at(log.highWatermark() - 1).orElse(log.epochs.latest().orElse(0));
+        int committedEpoch = log.epochs
+                .at(log.highWatermark() - 1)
+                .orElse(log.epochs.latest().orElse(0));
         List<CutTask.Piece> pieces = new ArrayList<>();
         for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);

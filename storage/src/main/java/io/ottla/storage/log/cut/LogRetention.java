@@ -141,7 +141,8 @@ public final class LogRetention {
         // Below the recovery point, the segments' leader epochs are on disk.
         int dispensable = Math.max(
                 0,
-                log.segments.floor(Math.max(log.logStartOffset(), Math.min(log.tieredOffset(), flusher.recoveryPoint()))));
+                log.segments.floor(
+                        Math.max(log.logStartOffset(), Math.min(log.tieredOffset(), flusher.recoveryPoint()))));
         int count = Math.min(expired, dispensable);
         boolean isActiveNext = expired == log.segments.count() && count == expired - 1;
         if (count > 0) {

@@ -42,7 +42,8 @@ public final class LogTruncation implements LogGuard.Undo {
         if (offset <= log.logStartOffset()) {
             return;
         }
-        Invariant.check(offset <= log.logEndOffset(), "the log's start is never above its end", offset, log.logEndOffset());
+        Invariant.check(
+                offset <= log.logEndOffset(), "the log's start is never above its end", offset, log.logEndOffset());
         log.advanceStartTo(offset);
         log.epochs.startAt(offset);
         log.health.keepWithin(offset, log.logEndOffset());
@@ -107,7 +108,7 @@ public final class LogTruncation implements LogGuard.Undo {
     }
 
     /** Removes all records. The next one gets {@code offset}. */
-    public void restartAt(long offset, long nowMs) throws IOException {
+    void restartAt(long offset, long nowMs) throws IOException {
         removeAll(offset, nowMs);
         beginAt(offset, nowMs);
         log.snapshots.deleteWhere(snapshot -> true);
@@ -115,7 +116,7 @@ public final class LogTruncation implements LogGuard.Undo {
     }
 
     /** Writes the files for {@link #continueAfter}. After a shortage, the log is as it was. */
-    public void prepare(LogPast past, long nowMs) throws IOException {
+    void prepare(LogPast past, long nowMs) throws IOException {
         Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
         Disk disk = log.environment.disk();
         try {
@@ -135,7 +136,7 @@ public final class LogTruncation implements LogGuard.Undo {
      * Removes all records, and goes on after {@code past}. The new segment comes last. A crash before it leaves the first
      * of the old records, or an empty log at the old start.
      */
-    public void continueAfter(LogPast past, long nowMs) throws IOException {
+    void continueAfter(LogPast past, long nowMs) throws IOException {
         removeAll(past.logStartOffset(), nowMs);
         log.snapshots.deleteWhere(snapshot -> true);
         log.snapshots.commit(past.endOffset());

@@ -4,6 +4,7 @@ import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.log.PartitionMetadataFile;
+import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class PendingDeletions {
         /**
          * Deletes the files, up to the first that cannot be deleted. Any thread may call it.
          *
-         * @throws StorageFailure when the disk refuses; after a {@code Shortage}, try again later
+         * @throws StorageFailure when the disk refuses; after a {@link Shortage}, try again later
          */
         public void run(Disk disk) {
             try {

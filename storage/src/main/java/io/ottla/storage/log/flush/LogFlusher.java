@@ -126,7 +126,7 @@ public final class LogFlusher {
     }
 
     /** Begins a flush if {@code flush.messages} or {@code flush.ms} asks for one, or if a segment was closed. */
-    public Optional<FlushTask> due(long nowMs) throws IOException {
+    Optional<FlushTask> due(long nowMs) throws IOException {
         if (recoveryPoint >= log.logEndOffset()) {
             lastFlushMs = nowMs;
             return Optional.empty();

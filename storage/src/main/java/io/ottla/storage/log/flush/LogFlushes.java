@@ -1,5 +1,6 @@
 package io.ottla.storage.log.flush;
 
+import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import java.util.Optional;

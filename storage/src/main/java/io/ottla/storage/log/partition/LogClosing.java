@@ -1,5 +1,6 @@
 package io.ottla.storage.log.partition;
 
+import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.append.LogAppender;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.flush.FlushTask;

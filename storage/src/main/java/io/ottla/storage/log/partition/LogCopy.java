@@ -4,6 +4,7 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.read.LogSlice;

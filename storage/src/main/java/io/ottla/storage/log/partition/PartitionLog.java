@@ -4,6 +4,8 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.LogPast;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.AppendRequest;
 import io.ottla.storage.log.append.BackgroundWrites;
 import io.ottla.storage.log.append.LogAppender;
@@ -37,7 +39,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -50,8 +51,8 @@ import java.util.OptionalLong;
  * <p>The methods throw:
  *
  * <ul>
- *   <li>{@code Shortage}: the disk is full, or no more files can be opened. The log is unchanged and can be used.
- *   <li>{@code StorageFailure}: the disk failed. Every later call throws it again, and the caller takes the data folder
+ *   <li>{@link Shortage}: the disk is full, or no more files can be opened. The log is unchanged and can be used.
+ *   <li>{@link StorageFailure}: the disk failed. Every later call throws it again, and the caller takes the data folder
  *       offline.
  *   <li>{@link io.ottla.storage.segment.CorruptLogException}: a batch on disk is damaged. Only this partition is
  *       affected.
@@ -183,7 +184,9 @@ public final class PartitionLog {
 
     /** The log's start. If a damaged log without tiering has lost its oldest segments, the offset after them. */
     public long firstStoredOffset() {
-        return log.health.isDamaged() && !log.config().tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset();
+        return log.health.isDamaged() && !log.config().tier().isEnabled()
+                ? log.firstStoredOffset()
+                : log.logStartOffset();
     }
 
     /** The end of the written log. Staged batches count only for {@link #stagedEndOffset}. */

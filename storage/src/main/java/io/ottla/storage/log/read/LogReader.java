@@ -63,7 +63,8 @@ public final class LogReader {
         }
         boolean followed =
                 index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() < bound;
-        LastWrites.Copy copy = log.environment.lastWrites().covering(log.lastWrite(), segment, first.position(), length);
+        LastWrites.Copy copy =
+                log.environment.lastWrites().covering(log.lastWrite(), segment, first.position(), length);
         return new LogSlice(segment.pinLog(), copy, segment.baseOffset(), first.position(), length, followed);
     }
 
