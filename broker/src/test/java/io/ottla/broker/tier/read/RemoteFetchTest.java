@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Fetches of records that are in the bucket alone: offsets 0 to 79, in two segments of five pieces. */
 @Tag("full")
 class RemoteFetchTest {
-    private final TieredTopic topic = new TieredTopic();
+    /** The files of two shards are enough for the cache to keep all ten pieces. */
+    private final TieredTopic topic = new TieredTopic(2);
+
     private final RemoteSide remote = topic.remote;
 
     @BeforeEach
