@@ -52,6 +52,23 @@ class PartitionFlushesTest {
     }
 
     @Test
+    void logsWithManyUnflushedSegmentsAreFlushedInStepsThatFitTheBudget() {
+        for (int segment = 0; segment < 10; segment++) {
+            broker.advanceShardsOnly(61_000);
+            for (int partition = 0; partition < 2 * PartitionFlushes.AT_A_TIME; partition++) {
+                produce("many", PARTITIONS - 1 - partition);
+            }
+            broker.turnShards();
+        }
+
+        broker.settle();
+
+        assertThat(broker.partition("many", PARTITIONS - 1).log().recoveryPoint())
+                .isEqualTo(11);
+        assertThat(broker.disk.mostOpenFiles()).isLessThan(3 * SimulatedBroker.OPEN_FILES);
+    }
+
+    @Test
     void consumersGetRecordsWhileFlushesWaitForTheDisk() {
         for (int partition = 0; partition < SAFE_PARTITIONS; partition++) {
             produce("safe", partition);

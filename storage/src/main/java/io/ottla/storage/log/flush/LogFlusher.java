@@ -14,7 +14,10 @@ import java.util.Optional;
 /** Tracks up to which offset a log is on disk, and creates each {@link FlushTask}. Belongs to the log's thread. */
 public final class LogFlusher {
     /** A flush keeps the files of all its segments open. So a log with more unflushed segments is flushed in steps. */
-    private static final int STEP_SEGMENTS = 64;
+    private static final int STEP_SEGMENTS_MAX = 64;
+
+    /** A segment has up to four files, and a thread runs up to 16 flushes. Together they must fit its budget. */
+    private static final int FILES_PER_STEP_SEGMENT = 4 * 16;
 
     private final LogState log;
     /** All idle logs share one empty list. */
@@ -125,13 +128,17 @@ public final class LogFlusher {
         noteTruncated(startOffset);
     }
 
+    private int stepSegments() {
+        return Math.clamp(log.environment.files().budget().filesMax() / FILES_PER_STEP_SEGMENT, 1, STEP_SEGMENTS_MAX);
+    }
+
     /** Begins a flush if {@code flush.messages} or {@code flush.ms} asks for one, or if a segment was closed. */
     Optional<FlushTask> due(long nowMs) throws IOException {
         if (recoveryPoint >= log.logEndOffset()) {
             lastFlushMs = nowMs;
             return Optional.empty();
         }
-        int stepEnd = Math.max(0, log.segments.floor(recoveryPoint)) + STEP_SEGMENTS;
+        int stepEnd = Math.max(0, log.segments.floor(recoveryPoint)) + stepSegments();
         if (stepEnd < log.segments.count() - 1) {
             rolled = true;
             return begin(log.segments.get(stepEnd).baseOffset());
