@@ -1,10 +1,13 @@
 package io.ottla.controller.decide.election;
 
+import io.ottla.storage.log.LogTrust;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * Chooses the best of a partition's logs. A log beats its prefixes. Among equal logs, an undamaged one wins, and then
- * the first.
+ * Chooses the best of a partition's logs. A log beats its prefixes. Among equal logs, an undamaged one wins, then one
+ * that is not short, and then the first. A short log may be an unfinished copy of a compacted one. It then lacks the
+ * records that were replaced by later ones, which it has not copied yet.
  *
  * <p>Two logs fork if each has records that the other lacks. The side with the newer epoch need not be the committed
  * one: a later leader can commit the older records without appending any. A side has a claim if it includes the
@@ -14,6 +17,8 @@ import java.util.List;
  * @param lastLeader the broker id of the last known leader, whose log may be missing in {@code logs}
  */
 record LogChoice(List<LogSummary> logs, int lastLeader) {
+    private static final Comparator<LogSummary> AMONG_EQUALS =
+            Comparator.comparing(LogSummary::isDamaged).thenComparing(log -> log.trust() == LogTrust.SHORT);
 
     LogSummary best() {
         return logs.stream()
@@ -24,7 +29,7 @@ record LogChoice(List<LogSummary> logs, int lastLeader) {
 
     private LogSummary better(LogSummary first, LogSummary second) {
         if (first.isPrefixOf(second)) {
-            return first.isDamaged() && !second.isDamaged() ? second : first;
+            return AMONG_EQUALS.compare(second, first) < 0 ? second : first;
         }
         return second.lastEpoch() > first.lastEpoch() ? atFork(first, second) : atFork(second, first);
     }

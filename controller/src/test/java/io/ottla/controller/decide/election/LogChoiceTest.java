@@ -18,6 +18,7 @@ final class LogChoiceTest {
             # case                                          | logs               | last leader | best
             the first of equal logs                         | 000 000 000        | 3 | 1
             an undamaged one of equal logs                  | 000* 000 000       | 1 | 2
+            one of equal logs that is no unfinished copy    | 000! 000           | 1 | 2
             the longest log                                 | 0 000 00           | 3 | 2
             the longest log although it is damaged          | 00 000*            | 1 | 2
             the longest log although it has lost its end    | 00 000!            | 1 | 2
