@@ -44,7 +44,7 @@ class OutOfFilesTest {
         }
         allowOpenFiles(250);
 
-        for (int step = 0; step < 10; step++) {
+        for (int step = 0; step < 200; step++) {
             bed.log.flushes().due(bed.nowMs).ifPresent(flush -> {
                 flush.run();
                 bed.log.flushes().complete(flush);
