@@ -9,6 +9,7 @@ import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.wire.io.Uuid;
@@ -42,7 +43,7 @@ class LostRecordsTest {
         cluster.apply(topic("moving", OLD_DISK, HERE, 2).isr(List.of(HERE)).addingReplicas(List.of(2)));
         cluster.apply(topic("new", DirectoryIds.UNASSIGNED, 2, HERE));
 
-        assertThat(warningsOf(MissingLogs.class, this::join))
+        assertThat(warningsOf(MissingLogs.class.getName(), this::join))
                 .singleElement()
                 .asString()
                 .contains("no log for 3 partitions", "their records are gone: alone-0, moving-0. ");
@@ -52,7 +53,7 @@ class LostRecordsTest {
     void logsWithOtherReplicasNeedNoStepsOfTheOperator() {
         cluster.apply(topic("copied", OLD_DISK, HERE, 2));
 
-        assertThat(warningsOf(MissingLogs.class, this::join))
+        assertThat(warningsOf(MissingLogs.class.getName(), this::join))
                 .singleElement()
                 .asString()
                 .endsWith("such as copied-0. The broker copies their records from the other replicas");
@@ -62,7 +63,7 @@ class LostRecordsTest {
     void aNewDiskIsNoticedIfTheMetadataNamesNoFolders() {
         cluster.apply(topic("alone", DirectoryIds.MIGRATING, HERE));
 
-        assertThat(warningsOf(MissingLogs.class, this::join))
+        assertThat(warningsOf(MissingLogs.class.getName(), this::join))
                 .singleElement()
                 .asString()
                 .contains("their records are gone: alone-0. ");
@@ -137,11 +138,12 @@ class LostRecordsTest {
 
     private static List<String> warningsOfRestart(SimulatedBroker stopped) {
         return warningsOf(
-                LogRecovery.class, () -> stopped.startAgain(stopped.disk).stop());
+                Loggers.of(LogRecovery.class).getName(),
+                () -> stopped.startAgain(stopped.disk).stop());
     }
 
-    private static List<String> warningsOf(Class<?> source, Runnable start) {
-        try (LogLines log = new LogLines(source.getName())) {
+    private static List<String> warningsOf(String logger, Runnable start) {
+        try (LogLines log = new LogLines(logger)) {
             start.run();
             return log.warnings();
         }
