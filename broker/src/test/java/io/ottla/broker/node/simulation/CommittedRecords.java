@@ -96,6 +96,9 @@ final class CommittedRecords {
             led = Map.of(node, partition);
             checkNewLeader(node, partition);
             accepted.led(epoch);
+            if (hasLostUncommittedForGood(partition)) {
+                giveUp();
+            }
         }
         long at = spoiled.contains(node.id) ? end : checkedTo.getOrDefault(partition, 0L);
         if (isBeyondRepair || at >= partition.highWatermark() || (firstEpoch > 0 && !seemsInSync(node, partition))) {
@@ -117,6 +120,12 @@ final class CommittedRecords {
         if (at < partition.highWatermark() && partition.leadership().leads() && !isOnSomeReplica(at)) {
             giveUp();
         }
+    }
+
+    /** A leader cannot know that the records in such a hole were never committed, so it waits for an operator. */
+    private boolean hasLostUncommittedForGood(Partition leader) {
+        return leader.log().health().damage().stream()
+                .anyMatch(hole -> hole.fromOffset() >= end && !isOnSomeReplica(hole.fromOffset()));
     }
 
     private boolean isOnSomeReplica(long offset) {
