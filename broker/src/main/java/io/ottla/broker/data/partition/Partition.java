@@ -305,7 +305,8 @@ public final class Partition {
         onNoRoom = listener;
     }
 
-    private boolean isInSyncEnough() {
+    /** False while too few replicas are in sync for any record to be committed. */
+    public boolean isInSyncEnough() {
         return replication == null || replication.isInSyncEnough(settings.minInSyncReplicas());
     }
 

@@ -282,7 +282,9 @@ final class Copy {
     }
 
     private String causeOfWait() {
-        return uncommittedBytes > UNCOMMITTED_BYTES_MAX
+        boolean cannotCommit = !partition.isInSyncEnough()
+                && partition.highWatermark() < partition.log().logEndOffset();
+        return cannotCommit || uncommittedBytes > UNCOMMITTED_BYTES_MAX
                 ? "it waits for its own replicas"
                 : gap.fault().orElse("");
     }
