@@ -17,7 +17,11 @@ public final class RetentionDefaults {
 
     /** The values, under the keys of a topic. */
     public static Map<String, String> of(BrokerConfigs broker) {
-        ConfigValues values = broker.topicValues(Map.of());
+        return of(broker.topicValues(Map.of()));
+    }
+
+    /** @param values those of a topic without settings of its own */
+    static Map<String, String> of(ConfigValues values) {
         Map<String, String> defaults = new TreeMap<>();
         defaults.put(POLICY, String.join(",", values.list(POLICY)));
         LIMITS.forEach(key -> defaults.put(key, Long.toString(values.longValue(key))));

@@ -43,7 +43,8 @@ final class TopicSaver {
     }
 
     static List<SavedTopic> topicsOf(ClusterView view) {
-        Map<String, String> defaults = RetentionDefaults.of(view.brokerConfigs());
+        Map<String, String> defaults = RetentionDefaults.of(
+                view.brokerConfigs().topicValues(view.defaults().replaced()));
         return view.image().topics().all().stream()
                 .filter(topic ->
                         !InternalTopics.contains(topic.name()) && !topic.name().equals(REMOTE_METADATA))
