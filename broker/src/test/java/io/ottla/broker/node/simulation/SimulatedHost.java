@@ -71,6 +71,10 @@ final class SimulatedHost {
         addedSettings = line;
     }
 
+    boolean hasAddedSettings() {
+        return !addedSettings.isEmpty();
+    }
+
     Settings settings() {
         return cluster.plan().settings(id, addedSettings);
     }

@@ -175,6 +175,10 @@ final class TieredFaults {
         cluster.bucket().heal();
         cluster.hosts().forEach(SimulatedHost::heal);
         cluster.hosts().stream().filter(SimulatedHost::hasFailedDir).forEach(SimulatedHost::kill);
+        // A leader with its own cleanup.policy deletes nothing.
+        cluster.hosts().stream()
+                .filter(SimulatedHost::hasAddedSettings)
+                .forEach(host -> WrongDefaults.restart(host, ""));
         mendPrefix();
         long calmMs = Math.max(
                 cluster.network().nowMs() + Pace.HURRIED.requestTimeoutMs,
