@@ -6,6 +6,7 @@ import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
+import io.ottla.broker.node.machine.Modules;
 import io.ottla.controller.decide.Ids;
 import io.ottla.storage.json.JsonObject;
 import java.io.BufferedReader;
@@ -165,6 +166,10 @@ final class ClusterProgram extends Command {
     }
 
     private int serve(LocalCluster cluster, boolean replacesLost) throws IOException, InterruptedException {
+        if (cluster.schemaRegistryUrl().isPresent()) {
+            // The nodes would do it too, but tell of it only in their logs.
+            Modules.build("schemas");
+        }
         Instant since = Instant.now();
         List<LocalNode> empty = cluster.prepare(replacesLost);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));

@@ -35,12 +35,16 @@ public final class PluginLoader extends URLClassLoader {
 
     static final PluginLoader INSTANCE = new PluginLoader(OF_BROKER.getResource(KAFKA) != null);
 
+    /** Tells why a checkout lacks Kafka's jars. */
+    private final Optional<String> failedBuild;
+
     private PluginLoader(boolean isEmbedded) {
         super("plugins", new URL[0], isEmbedded ? OF_BROKER : getPlatformClassLoader());
+        failedBuild = Distribution.build("tools");
         List<Path> tools = List.of();
         if (!isEmbedded) {
             addURL(PluginPath.own());
-            tools = PluginPath.folder("tools")
+            tools = Distribution.folder("tools")
                     .map(folder -> PluginPath.jarsIn(folder, 1))
                     .orElse(tools);
         }
@@ -81,6 +85,9 @@ public final class PluginLoader extends URLClassLoader {
     /** Tells the user why the class that a key names cannot be loaded; empty if it can. Runs none of its code. */
     public static Optional<String> obstacle(String key, String className) {
         String named = key + " names the class " + className;
+        if (INSTANCE.failedBuild.isPresent()) {
+            return Optional.of(named + ", but " + INSTANCE.failedBuild.get());
+        }
         String place = PluginPath.plugins()
                 .map(folder -> "into " + folder + ", or on CLASSPATH")
                 .orElse("on the class path");

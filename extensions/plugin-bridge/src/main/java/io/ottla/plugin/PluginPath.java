@@ -1,7 +1,6 @@
 package io.ottla.plugin;
 
 import java.io.File;
-import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,18 +18,10 @@ final class PluginPath {
         return PluginPath.class.getProtectionDomain().getCodeSource().getLocation();
     }
 
-    /** A folder of the distribution; empty if the broker runs from another place. */
-    static Optional<Path> folder(String name) {
-        if (!own().getProtocol().equals("file") || !own().getPath().matches(".*/lib/[^/]+[.]jar")) {
-            return Optional.empty();
-        }
-        return Optional.of(Path.of(URI.create(own().toString())).getParent().resolveSibling(name));
-    }
-
     static Optional<Path> plugins() {
         return Optional.ofNullable(System.getProperty("ottla.plugins"))
                 .map(Path::of)
-                .or(() -> folder("plugins"));
+                .or(() -> Distribution.folder("plugins"));
     }
 
     /** Reads a class path as Java does: {@code folder/*} stands for the jars in that folder. */

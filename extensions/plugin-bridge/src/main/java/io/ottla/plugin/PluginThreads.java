@@ -109,10 +109,12 @@ public final class PluginThreads {
     }
 
     private <T> T run(Object subject, Callable<T> work, long limitMs) {
+        // In a checkout, making the loader may build Kafka's jars. That time is not the plug-in's.
+        ClassLoader loader = PluginLoader.INSTANCE;
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         FutureTask<T> task = new FutureTask<>(work);
         try {
-            begin(subject, task, deadlineNs);
+            begin(subject, task, loader, deadlineNs);
             return task.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw failure("failed: " + describe(e.getCause()), e.getCause());
@@ -127,7 +129,8 @@ public final class PluginThreads {
         }
     }
 
-    private void begin(Object subject, Runnable task, long deadlineNs) throws InterruptedException, TimeoutException {
+    private void begin(Object subject, Runnable task, ClassLoader loader, long deadlineNs)
+            throws InterruptedException, TimeoutException {
         Share share = shares.merge(
                 subject, new Share(new Semaphore(THREADS_OF_SUBJECT_MAX, true), 1), (known, first) -> known.plus(1));
         List<Semaphore> taken = new ArrayList<>(2);
@@ -147,7 +150,7 @@ public final class PluginThreads {
             throw e;
         }
         POOL.execute(() -> {
-            Thread.currentThread().setContextClassLoader(PluginLoader.INSTANCE);
+            Thread.currentThread().setContextClassLoader(loader);
             task.run();
             giveBack.run();
         });

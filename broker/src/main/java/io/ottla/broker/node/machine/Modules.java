@@ -1,9 +1,9 @@
 package io.ottla.broker.node.machine;
 
 import io.ottla.broker.config.SettingsException;
+import io.ottla.plugin.Distribution;
 import io.ottla.storage.disk.RefusalReason;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
@@ -22,7 +23,7 @@ public final class Modules {
     private Modules() {}
 
     /**
-     * Returns the providers of a service.
+     * Returns the providers of a service. A checkout may first build them, so no I/O loop or shard may ask.
      *
      * @param user what needs the module, for the message
      * @throws SettingsException if there is none
@@ -39,17 +40,25 @@ public final class Modules {
         return found;
     }
 
+    /**
+     * Brings a module's folder up to date, if the broker runs from a checkout.
+     *
+     * @throws SettingsException if the build fails
+     */
+    public static void build(String folder) {
+        Optional<String> failure = Distribution.build(folder);
+        if (failure.isPresent()) {
+            throw new SettingsException(failure.get());
+        }
+    }
+
     /** None if the broker runs outside a distribution. */
     private static URL[] packedJars(String name) {
-        String own = Modules.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString();
+        build(name);
         List<URL> jars = new ArrayList<>();
-        if (own.matches("file:.*/lib/[^/]+[.]jar")) {
-            Path folder = Path.of(URI.create(own)).getParent().resolveSibling(name);
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
+        Optional<Path> folder = Distribution.folder(name);
+        if (folder.isPresent()) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.get(), "*.jar")) {
                 for (Path file : files) {
                     jars.add(file.toUri().toURL());
                 }
