@@ -1,7 +1,9 @@
-# Reads the file of profiles. The class ProfileFile describes its form, and must read it in the same way.
+# Reads the file of profiles. This is its only parser, since 'ottla check' and completion run without a JVM.
+# The class ProfileFile describes its form.
 #
 # Prints the name, the address and the settings file of a profile, each in a line. The environment variable "wanted"
 # names the profile. If it is empty, that is the one in use, if any. If it is "*", the output is a list of all names.
+# If it is "=", each heading and setting gets a row for ProfileParser: its line, profile, key and value, between tabs.
 # At a wrong line, the output says what is wrong, and the exit code is 2.
 
 function refuse(line, problem) {
@@ -16,12 +18,15 @@ function trimmed(text) {
   return text
 }
 
+function add_row(key, text) { rows[++rowCount] = number "\t" name "\t" key "\t" text }
+
 function take_heading(text) {
   name = trimmed(substr(text, 2, length(text) - 2))
   if (name !~ NAME) refuse(number, "a name has letters from a to z, digits, '.', '_' and '-'")
   if (name in heading) refuse(number, "the profile " name " is there twice")
   heading[name] = number
   names[++count] = name
+  add_row("", "")
 }
 
 function take_setting(key, text) {
@@ -33,6 +38,7 @@ function take_setting(key, text) {
   }
   if (key == "use" && text != "" && text !~ NAME) refuse(number, "a name has letters from a to z, digits, '.', '_' and '-'")
   value[name, key] = text
+  add_row(key, text)
 }
 
 function take(text) {
@@ -70,5 +76,6 @@ END {
       refuse(heading[names[i]], "the profile " names[i] " has no bootstrap-server")
   }
   if (wanted == "*") for (i = 1; i <= count; i++) print names[i]
+  else if (wanted == "=") for (i = 1; i <= rowCount; i++) print rows[i]
   else if (wanted != "") print wanted "\n" value[wanted, "bootstrap-server"] "\n" value[wanted, "command-config"]
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.cli.report.LocalParts;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ public final class Commands {
         };
     }
 
-    private static Path profiles() {
-        return Path.of(System.getProperty("ottla.profiles", "profiles"));
+    private static ProfileStore profiles() {
+        return new ProfileStore(Path.of(System.getProperty("ottla.profiles", "profiles")), launcher());
     }
 
     private static Path launcher() {

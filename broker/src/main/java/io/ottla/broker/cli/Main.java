@@ -3,6 +3,8 @@ package io.ottla.broker.cli;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.node.machine.SystemMemory;
+import io.ottla.wire.io.DirectMemory;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +52,9 @@ public final class Main {
 
         @Override
         public Program.Running start(Settings settings) {
+            SystemMemory.processLimit()
+                    .ifPresent(bytes ->
+                            System.getProperties().putIfAbsent(DirectMemory.PROCESS_LIMIT, Long.toString(bytes)));
             Ottla broker = Ottla.start(settings, EmbeddedBroker::giveUp);
             return new Program.Running() {
                 @Override

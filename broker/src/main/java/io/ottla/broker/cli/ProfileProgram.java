@@ -30,9 +30,9 @@ final class ProfileProgram extends Command {
     private final ProfileStore store;
     private final Optional<String> ofVariable;
 
-    ProfileProgram(Path file, Map<String, String> variables, PrintStream out, PrintStream err) {
+    ProfileProgram(ProfileStore store, Map<String, String> variables, PrintStream out, PrintStream err) {
         super(out, err);
-        this.store = new ProfileStore(file);
+        this.store = store;
         this.ofVariable = Optional.ofNullable(variables.get(VARIABLE)).filter(name -> !name.isEmpty());
     }
 

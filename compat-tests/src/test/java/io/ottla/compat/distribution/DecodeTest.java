@@ -51,6 +51,19 @@ class DecodeTest {
     }
 
     @Test
+    void theHelpHasTheAddedOptions() {
+        assertThat(ottla("consume --help", null).errors()).contains("--schema-registry URL", "--from-beginning");
+    }
+
+    @Test
+    void aRegistryIsRefusedWithoutDecoding() {
+        ToolResult result = ottla("consume --topic --decode --schema-registry=r --bootstrap-server no-port", null);
+
+        assertThat(result.errors()).isEqualTo("ottla: --schema-registry goes only with --decode\n");
+        assertThat(result.exitCode()).isEqualTo(2);
+    }
+
+    @Test
     void aProfileLeadsToTheRegistryAndRecordsBecomeJson() throws IOException, InterruptedException {
         String registry = "localhost:" + FreePorts.pick();
         try (Target broker =

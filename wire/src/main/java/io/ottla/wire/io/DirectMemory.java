@@ -17,8 +17,8 @@ import javax.management.ObjectName;
  * keeps Java from it. Java's limit stays as it is, so a rare huge batch can use the room of a heap that is not full.
  */
 public final class DirectMemory {
-    /** The system property with the bytes that the process may use. The launcher takes them from the control group. */
-    private static final String PROCESS_LIMIT = "ottla.memory.limit";
+    /** The system property with the bytes that the process may use. The program takes them from the control group. */
+    public static final String PROCESS_LIMIT = "ottla.memory.limit";
 
     /** The JVM's code, threads and tables. */
     private static final long JVM_BYTES = 192L << 20;

@@ -16,18 +16,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
-/** Keeps the file of profiles on disk. Only its owner may read it, and a reader never sees half a change. */
-public record ProfileStore(Path path) {
+/**
+ * Keeps the file of profiles on disk. Only its owner may read it, and a reader never sees half a change.
+ *
+ * @param launcher the script {@code bin/ottla}, which has the parser
+ */
+public record ProfileStore(Path path, Path launcher) {
 
     /** @throws SettingsException when the file has a wrong line */
     public ProfileFile read() throws IOException {
         try {
-            return ProfileFile.of(FileText.read(path));
+            return new ProfileParser(launcher).parse(FileText.read(path));
         } catch (NoSuchFileException none) {
-            return ProfileFile.of("");
+            return new ProfileFile(List.of(), List.of());
         } catch (SettingsException e) {
             throw new SettingsException(path + ", " + e.getMessage());
         } catch (IOException e) {
@@ -36,11 +41,12 @@ public record ProfileStore(Path path) {
     }
 
     /** Stores a change, and returns its result. Other processes wait with theirs. */
-    public ProfileFile change(UnaryOperator<ProfileFile> change) throws IOException {
+    public ProfileFile change(Function<ProfileFile, String> change) throws IOException {
         try (FileChannel turn = openLock()) {
             turn.lock();
-            ProfileFile changed = change.apply(read());
-            write(changed);
+            String text = change.apply(read());
+            ProfileFile changed = new ProfileParser(launcher).parse(text);
+            write(text);
             return changed;
         }
     }
@@ -54,13 +60,13 @@ public record ProfileStore(Path path) {
         }
     }
 
-    private void write(ProfileFile file) throws IOException {
+    private void write(String text) throws IOException {
         try {
             // The file may be a link into a collection of the user's settings, which must stay one.
             Path target = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
             Path next = Files.createTempFile(target.getParent(), ".profiles", null, permissions("rw-------"));
             try {
-                Files.write(next, file.text().getBytes(UTF_8), WRITE, SYNC);
+                Files.write(next, text.getBytes(UTF_8), WRITE, SYNC);
                 Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(next);

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Estimates how many bytes of the logs the kernel can keep in its page cache. Reads {@code /proc} and {@code /sys},
+ * Finds the memory that this process may use, and estimates the page cache. Reads {@code /proc} and {@code /sys},
  * since asking the JVM would delay the start of the broker.
  */
-final class SystemMemory {
+public final class SystemMemory {
     private static final Path MACHINE = Path.of("/proc/meminfo");
 
     /**
@@ -36,12 +37,26 @@ final class SystemMemory {
         return forPageCache(lines(MACHINE), limits(lines(GROUPS), GROUP_TREES));
     }
 
+    /** The bytes above which the kernel ends this process; empty if its container or service has no limit. */
+    public static OptionalLong processLimit() {
+        return processLimit(lines(GROUPS), GROUP_TREES);
+    }
+
+    static OptionalLong processLimit(Stream<String> groups, Path trees) {
+        return lowest(limits(groups, trees, List.of("memory.max")));
+    }
+
     /**
      * The memory limits of this process, from its control groups and their parents. These limits include the page
      * cache. In a container, {@link #GROUPS} may name folders that exist only on the host. The container's limit is
      * then in the top folder.
      */
     static Stream<String> limits(Stream<String> groups, Path trees) {
+        // The kernel evicts cached pages at memory.high already.
+        return limits(groups, trees, List.of("memory.max", "memory.high"));
+    }
+
+    private static Stream<String> limits(Stream<String> groups, Path trees, List<String> filesOfVersion2) {
         return groups.map(GROUP_LINE::matcher).filter(Matcher::matches).flatMap(group -> {
             // In version 2 of control groups, the line names no controllers.
             boolean second = group.group(1).isEmpty();
@@ -49,8 +64,7 @@ final class SystemMemory {
                 return Stream.empty();
             }
             Path top = second ? trees : trees.resolve("memory");
-            // The kernel evicts cached pages at memory.high already.
-            List<String> files = second ? List.of("memory.max", "memory.high") : List.of("memory.limit_in_bytes");
+            List<String> files = second ? filesOfVersion2 : List.of("memory.limit_in_bytes");
             Path own = top.resolve(group.group(2)).normalize();
             return Stream.iterate(own.startsWith(top) ? own : top, folder -> folder.startsWith(top), Path::getParent)
                     .flatMap(folder -> files.stream().flatMap(file -> lines(folder.resolve(file))));
@@ -64,11 +78,14 @@ final class SystemMemory {
                 .mapToLong(line -> Long.parseLong(line.group(1)) << 10)
                 .findFirst()
                 .orElse(USUAL_BYTES);
-        long group = ofGroups.filter(line -> LIMIT_LINE.matcher(line).matches())
+        return Math.min(machine, lowest(ofGroups).orElse(machine)) / 2;
+    }
+
+    /** A group without a limit has "max", or a huge number. */
+    private static OptionalLong lowest(Stream<String> limits) {
+        return limits.filter(line -> LIMIT_LINE.matcher(line).matches())
                 .mapToLong(Long::parseLong)
-                .min()
-                .orElse(machine);
-        return Math.min(machine, group) / 2;
+                .min();
     }
 
     private static Stream<String> lines(Path file) {

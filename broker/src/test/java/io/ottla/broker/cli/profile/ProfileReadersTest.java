@@ -44,12 +44,13 @@ class ProfileReadersTest {
 
     private ProfileStore save(byte[] bytes) throws Exception {
         return new ProfileStore(
-                Files.write(Files.createDirectory(folder.resolve("ottla")).resolve("profiles"), bytes));
+                Files.write(Files.createDirectory(folder.resolve("ottla")).resolve("profiles"), bytes),
+                LauncherSource.PATH);
     }
 
     private String byLauncher() throws Exception {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", ". \"$root/bin/launcher/profiles\" && read_profiles ''");
-        shell.environment().put("root", Files.exists(Path.of("bin/launcher")) ? "." : "..");
+        shell.environment().put("root", LauncherSource.PATH.resolveSibling("..").toString());
         shell.environment().put("XDG_CONFIG_HOME", folder.toString());
         return new String(
                 shell.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);

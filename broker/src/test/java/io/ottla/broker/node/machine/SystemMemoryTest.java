@@ -50,6 +50,18 @@ class SystemMemoryTest {
     }
 
     @Test
+    void theProcessHasTheLowestMaximalLimit() throws IOException {
+        limit("a/b/memory.max", "3000");
+        limit("a/b/memory.high", "1000");
+        limit("a/memory.max", "2000");
+        limit("memory.max", "max");
+        limit("memory/memory.limit_in_bytes", "9223372036854771712");
+        assertThat(SystemMemory.processLimit(Stream.of("0::/a/b"), trees)).hasValue(2000);
+        assertThat(SystemMemory.processLimit(Stream.of("0::/", "4:memory:/"), trees))
+                .isEmpty();
+    }
+
+    @Test
     void version1OfControlGroupsHasAHierarchyForMemory() throws IOException {
         limit("memory/docker/4f/memory.limit_in_bytes", "1073741824");
         limit("memory/memory.limit_in_bytes", "9223372036854771712");

@@ -15,8 +15,10 @@ public final class Tool {
     private Tool() {}
 
     public static void main(String[] args) throws Throwable {
-        String main = System.getProperty(MAIN_CLASS);
-        Optional<String> mistake = new ToolArguments(List.of(args)).mistake(!main.startsWith("io.ottla."));
+        ToolArguments arguments = new ToolArguments(List.of(args));
+        String named = System.getProperty(MAIN_CLASS);
+        String main = named.equals(ConsumerChoice.OF_KAFKA) ? ConsumerChoice.mainClass(arguments) : named;
+        Optional<String> mistake = arguments.mistake(!main.startsWith("io.ottla."));
         if (mistake.isPresent()) {
             System.err.println("ottla: " + mistake.get());
             System.exit(FAILED);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Finds the mistakes in a tool's arguments that the tool itself would report without naming them. */
 record ToolArguments(List<String> words) {
@@ -22,6 +23,12 @@ record ToolArguments(List<String> words) {
             }
         }
         return List.of();
+    }
+
+    /** Tells if an option matches this regular expression. */
+    boolean has(String option) {
+        return IntStream.range(0, words.size())
+                .anyMatch(index -> words.get(index).matches(option) && isOption(index));
     }
 
     private boolean isOption(int index) {
