@@ -92,7 +92,7 @@ final class FollowerCuts {
                                 then.ended(OUTDATED);
                                 return;
                             }
-                            Optional<Throwable> refusal = failure.or(() -> CutTask.lackOfRoom(disk, task.folder()));
+                            Optional<Throwable> refusal = failure.or(() -> FollowerRoom.refusalOfCut(partition, disk));
                             if (refusal.isPresent()) {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(faultOf(partition, refusal.get(), turn));

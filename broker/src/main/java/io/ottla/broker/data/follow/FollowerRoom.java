@@ -5,8 +5,10 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.wire.batch.RecordBatch;
+import java.util.Optional;
 
 /**
  * Tells if a follower's data folder has room for a change. The more the cluster depends on the change, the more of the
@@ -30,10 +32,13 @@ final class FollowerRoom {
         return partition.admits(batch.sizeInBytes(), isOfCoordinator, nowMs);
     }
 
-    /** A restart frees room, so its new segment may use all but the last bytes of the reserve, as a cut may. */
+    /** A cut may use all but the last bytes of the reserve. Returns the disk's refusal, which may be no shortage. */
+    static Optional<StorageFailure> refusalOfCut(Partition partition, Disk disk) {
+        return CutTask.lackOfRoom(disk, partition.log().folder());
+    }
+
+    /** A restart frees room, so its new segment may use as much as a cut. */
     static boolean admitsRestart(Partition partition, Disk disk) {
-        return CutTask.lackOfRoom(disk, partition.log().folder())
-                .filter(Shortage.class::isInstance)
-                .isEmpty();
+        return refusalOfCut(partition, disk).filter(Shortage.class::isInstance).isEmpty();
     }
 }

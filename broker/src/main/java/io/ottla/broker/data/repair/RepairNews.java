@@ -73,9 +73,10 @@ final class RepairNews {
 
     private static String reasonOf(Damage damage) {
         return switch (damage) {
-            case NONE, REPAIRABLE, DEFERRED -> "its log is damaged";
+            case REPAIRABLE, DEFERRED -> "its log is damaged";
             case STALE -> "its log is stale, since the leader may have removed tombstones or markers that it lacks";
-            case REMOTE -> "it cannot read its records in tiered storage";
+            // A sound log with room has only this reason to leave.
+            case NONE -> "it cannot read its records in tiered storage";
         };
     }
 

@@ -9,8 +9,10 @@ import io.ottla.controller.image.PartitionRegistration;
  * @param self the replica's broker
  * @param partition the newest metadata that this broker has
  * @param minInSync {@code min.insync.replicas}
+ * @param lacksRemote true if this broker cannot read the records in tiered storage. A copy of the log would not help
  */
-record Situation(int self, PartitionRegistration partition, int minInSync, Damage damage, Room room) {
+record Situation(
+        int self, PartitionRegistration partition, int minInSync, Damage damage, Room room, boolean lacksRemote) {
     enum Damage {
         NONE,
         /** This broker could copy the log now. */
@@ -18,9 +20,7 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
         /** The log may have missed tombstones, and follows no further. This broker could copy it now. */
         STALE,
         /** A copy has to wait for room, or for other repairs. */
-        DEFERRED,
-        /** The log is sound, but this broker cannot read its records in tiered storage. A copy would not help. */
-        REMOTE
+        DEFERRED
     }
 
     enum Room {
@@ -67,7 +67,7 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
 
     /** True if another leader may have the records that this one cannot read. */
     boolean blocksReads() {
-        return damage != Damage.NONE && leads() && othersInSync() > 0;
+        return (damage != Damage.NONE || lacksRemote) && leads() && othersInSync() > 0;
     }
 
     /**

@@ -88,7 +88,8 @@ final class TroubledReplica {
         if (!view.hosts(known) || !view.isRegistered()) {
             return;
         }
-        Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
+        Situation now = new Situation(
+                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class));
         survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
@@ -137,7 +138,7 @@ final class TroubledReplica {
     private Damage damage(boolean mayRepair) {
         PartitionLog log = partition.log();
         if (!needsCopy()) {
-            return has(Trouble.LackingRemote.class) ? Damage.REMOTE : Damage.NONE;
+            return Damage.NONE;
         }
         // The cut files stay until the copy is complete.
         double share = (log.logEndOffset() - log.cuts().repairOffset())

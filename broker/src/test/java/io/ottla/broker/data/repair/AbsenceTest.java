@@ -27,6 +27,7 @@ class AbsenceTest {
     private int minInSync = 2;
     private Damage damage = Damage.NONE;
     private Room room = Room.ENOUGH;
+    private boolean lacksRemote;
     private long nowMs;
 
     /** The first in-sync replica leads. */
@@ -37,7 +38,7 @@ class AbsenceTest {
 
     private Stage step() {
         nowMs += STEP_MS;
-        absence.step(new Situation(self, partition, minInSync, damage, room), nowMs);
+        absence.step(new Situation(self, partition, minInSync, damage, room, lacksRemote), nowMs);
         return absence.stage();
     }
 
@@ -133,6 +134,15 @@ class AbsenceTest {
         report();
         assertThat(lostBeside(3)).isEqualTo(Stage.RETURNING);
         comeBack(3, 1);
+        assertStays(Stage.SERVING);
+    }
+
+    @Test
+    void aLeaderThatLacksRemoteRecordsHandsOverWithoutARepair() {
+        lacksRemote = true;
+        report();
+        assertThat(lostBeside(2, 3)).isEqualTo(Stage.RETURNING);
+        comeBack(2, 3, 1);
         assertStays(Stage.SERVING);
     }
 
