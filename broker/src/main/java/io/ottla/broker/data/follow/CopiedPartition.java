@@ -1,7 +1,9 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.Backoff;
+import io.ottla.storage.log.GapSource;
 import java.util.Optional;
 
 /** A partition that is copied from its leader, with the leader's last answer about it. Owned by a shard. */
@@ -25,6 +27,7 @@ final class CopiedPartition {
 
     private int failures;
     private boolean hasTriedToSkip;
+    private boolean areGapsConfirmed;
 
     CopiedPartition(Partition partition) {
         this.partition = partition;
@@ -114,6 +117,18 @@ final class CopiedPartition {
 
     void triedToSkip() {
         hasTriedToSkip = true;
+    }
+
+    /** The source of an unfinished copy that began under an earlier leader, until this leader is known to have its records. */
+    Optional<GapSource> doubtedSource() {
+        Leadership now = partition.leadership();
+        return areGapsConfirmed || now.inSync()
+                ? Optional.empty()
+                : partition.log().cuts().gaps().unfinishedSource().filter(source -> source.leaderEpoch() < now.epoch());
+    }
+
+    void confirmGaps() {
+        areGapsConfirmed = true;
     }
 
     void succeeded() {

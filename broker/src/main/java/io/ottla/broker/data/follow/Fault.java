@@ -61,7 +61,7 @@ sealed interface Fault {
         CUT_OUTDATED("its log or its leader changed during a truncation"),
         SEARCH_OUTDATED("its log changed during the search in tiered storage"),
         NOT_TIERED("its records are in tiered storage, but this broker does not know the topic as tiered"),
-        NO_OFFSET("the leader did not tell where its log begins"),
+        NO_OFFSET("the leader did not tell where its log begins or ends"),
         END_REFUSED("the leader refuses the end of its log");
 
         private final String why;

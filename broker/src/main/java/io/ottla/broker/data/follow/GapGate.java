@@ -3,6 +3,7 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.compaction.CompactionConfig;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +20,7 @@ final class GapGate {
      * Notes an answer before its batches are staged.
      *
      * @param sentMs the time of day at which the request was sent
-     * @return tells whether the log may go on past a gap in this answer
+     * @return tells whether the log may go on past a gap in this answer. If so, it stores the {@link GapSource}
      */
     BooleanSupplier answered(CopiedPartition one, long leaderHighWatermark, long sentMs, ShardTurn turn) {
         Partition partition = one.partition();
@@ -36,7 +37,11 @@ final class GapGate {
             if (!permit.isValid(config, turn.nowMs()) && mayGoOn(partition, config, turn)) {
                 permit.grant(sentMs);
             }
-            return permit.isValid(config, turn.nowMs());
+            boolean mayPass = permit.isValid(config, turn.nowMs());
+            if (mayPass) {
+                log.cuts().gaps().note(new GapSource(leaderHighWatermark, one.askedEpoch()));
+            }
+            return mayPass;
         };
     }
 

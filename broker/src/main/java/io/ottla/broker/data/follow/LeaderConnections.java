@@ -18,6 +18,10 @@ import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.ottla.wire.message.OffsetForLeaderEpochRequest;
+import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
+import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
+import io.ottla.wire.message.OffsetForLeaderEpochResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -129,6 +133,34 @@ final class LeaderConnections implements Leaders {
                     .findFirst();
             if (found.isPresent() && found.get().errorCode() == ErrorCode.NONE.code()) {
                 return new Outcome.Answered<>(found.get().offset(), answer.version());
+            }
+        }
+        return new Outcome.TimedOut<>();
+    }
+
+    @Override
+    public void endOfEpoch(int leader, TopicPartition partition, int leaderEpoch, int epoch, Receiver<Long> then) {
+        var wanted = new OffsetForLeaderPartition()
+                .partition(partition.partition())
+                .currentLeaderEpoch(leaderEpoch)
+                .leaderEpoch(epoch);
+        var request = new OffsetForLeaderEpochRequest()
+                .replicaId(settings.nodeId())
+                .topics(List.of(
+                        new OffsetForLeaderTopic().topic(partition.topic()).partitions(List.of(wanted))));
+        ApiKey api = ApiKey.OFFSET_FOR_LEADER_EPOCH;
+        var call = new PeerCall<>(
+                api, api.versions(), version -> request, OffsetForLeaderEpochResponse::read, settings.timeoutMs());
+        call(leader, call, outcome -> answers.tell(turn -> then.accept(endIn(outcome), turn)));
+    }
+
+    private static Outcome<Long> endIn(Outcome<OffsetForLeaderEpochResponse> outcome) {
+        if (outcome instanceof Outcome.Answered<OffsetForLeaderEpochResponse> answer) {
+            var found = answer.response().topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .findFirst();
+            if (found.isPresent() && found.get().errorCode() == ErrorCode.NONE.code()) {
+                return new Outcome.Answered<>(found.get().endOffset(), answer.version());
             }
         }
         return new Outcome.TimedOut<>();

@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.GapSource;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse;
@@ -103,6 +104,11 @@ final class LeaderFetcher {
                     begin(one, turn);
                 }
             });
+            return;
+        }
+        Optional<GapSource> doubted = one.doubtedSource();
+        if (doubted.isPresent()) {
+            repair.checkGaps(one, doubted.get(), fault -> repaired(one, fault, turn));
             return;
         }
         session.include(one);

@@ -47,6 +47,9 @@ interface Leaders {
      */
     void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then);
 
+    /** Like {@link #offset}, but asks where the records of {@code epoch} and of all earlier epochs end. */
+    void endOfEpoch(int leader, TopicPartition partition, int leaderEpoch, int epoch, Receiver<Long> then);
+
     /** Reports a refusal by the leader. Another broker may have taken over its address. */
     void lookAgain(int leader);
 }

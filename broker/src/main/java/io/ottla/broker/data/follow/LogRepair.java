@@ -2,11 +2,12 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.follow.FollowerCuts.Ended;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class LogRepair {
     private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
     private final int leader;
-    private final PartitionTable table;
+    private final PartitionFailures failures;
     private final Leaders leaders;
     private final FollowerCuts cuts;
     private final GapGate gaps;
@@ -27,13 +28,13 @@ final class LogRepair {
 
     LogRepair(
             int leader,
-            PartitionTable table,
+            PartitionFailures failures,
             Leaders leaders,
             FollowerCuts cuts,
             GapGate gaps,
             Optional<RemoteRecords> remote) {
         this.leader = leader;
-        this.table = table;
+        this.failures = failures;
         this.leaders = leaders;
         this.cuts = cuts;
         this.gaps = gaps;
@@ -68,6 +69,35 @@ final class LogRepair {
                 one.triedToSkip();
                 skipUploaded(one, turn, fault -> then.ended(Optional.empty()));
             }
+        }
+    }
+
+    /**
+     * Begins an unfinished copy anew if the leader lacks records of its source, as after an unclean election. This
+     * comes before the first fetch, which could bring the replica in sync.
+     */
+    void checkGaps(CopiedPartition one, GapSource source, Ended then) {
+        Partition partition = one.partition();
+        leaders.endOfEpoch(leader, partition.name(), one.ask().leaderEpoch(), source.leaderEpoch(), (outcome, turn) -> {
+            if (!(outcome instanceof Outcome.Answered<Long> end) || !one.isWhereItAsked()) {
+                then.ended(Optional.of(Fault.Plain.NO_OFFSET));
+            } else if (end.response() >= 0
+                    && end.response() < source.highWatermark()
+                    && one.doubtedSource().isPresent()) {
+                copyAnew(partition, turn, then);
+            } else {
+                one.confirmGaps();
+                then.ended(Optional.empty());
+            }
+        });
+    }
+
+    private void copyAnew(Partition partition, ShardTurn turn, Ended then) {
+        PartitionLog log = partition.log();
+        if (log.logStartOffset() < log.logEndOffset()) {
+            cuts.cut(partition, log.logStartOffset(), CutFile.Reason.DIVERGED, turn, then);
+        } else {
+            cuts.change(partition, turn, log.cuts().gaps()::forget, then);
         }
     }
 
@@ -139,7 +169,7 @@ final class LogRepair {
         PartitionLog log = one.partition().log();
         EpochEndOffset known = log.endOffsetForEpoch(one.askedEpoch());
         if (known.isDefined()) {
-            table.failures().damaged(one.partition(), known.endOffset(), log.logEndOffset(), turn);
+            failures.damaged(one.partition(), known.endOffset(), log.logEndOffset(), turn);
         }
     }
 

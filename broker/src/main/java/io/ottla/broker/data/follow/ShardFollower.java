@@ -13,9 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Copies partitions from the brokers that lead them. Owned by one shard, for the shard's partitions. */
 public final class ShardFollower implements PartitionWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(ShardFollower.class);
+
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
@@ -70,11 +74,34 @@ public final class ShardFollower implements PartitionWatcher {
             followed.put(partition.name(), now);
             fetchers.computeIfAbsent(now.leader(), this::newFetcher).add(partition, turn);
         }
+        if (partition.leadership().leads()
+                && partition.log().cuts().gaps().unfinishedSource().isPresent()) {
+            // A failure would take the log offline, while the other watchers have yet to hear of it.
+            turn.atEndOfBurst(later -> acceptGaps(partition, later));
+        }
+    }
+
+    /** Ends an unfinished copy that was elected. Its log is now the partition's, and must not be cut for its gaps. */
+    private void acceptGaps(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) != partition) {
+            return;
+        }
+        LOG.warn(
+                "{} leads with an unfinished copy of a compacted log. It lacks the keys whose latest records came from"
+                        + " offset {} on, and other replicas may still have older values of them",
+                partition,
+                partition.log().logEndOffset());
+        table.failures().guarded(partition, turn, partition.log().cuts().gaps()::forget);
     }
 
     private LeaderFetcher newFetcher(int leader) {
         return new LeaderFetcher(
-                leader, table, leaders, settings, new LogRepair(leader, table, leaders, cuts, gaps, remote), throttle);
+                leader,
+                table,
+                leaders,
+                settings,
+                new LogRepair(leader, table.failures(), leaders, cuts, gaps, remote),
+                throttle);
     }
 
     @Override

@@ -68,6 +68,11 @@ final class ScriptedLeader implements Leaders {
         shard.send(turn -> then.accept(new Outcome.Answered<>(offset, 0), turn));
     }
 
+    @Override
+    public void endOfEpoch(int leader, TopicPartition partition, int leaderEpoch, int epoch, Receiver<Long> then) {
+        offset(leader, partition, leaderEpoch, End.LATEST, then);
+    }
+
     /** The only partition in the oldest of {@link #fetches}. */
     FetchRequest.FetchPartition asked() {
         return fetches.getFirst().topics().getFirst().partitions().getFirst();

@@ -47,6 +47,10 @@ public final class LogCuts {
         this.coldReads = coldReads;
     }
 
+    public CopiedGaps gaps() {
+        return new CopiedGaps(log, guard);
+    }
+
     /** The files of earlier cuts. The list is immutable. */
     public List<CutFile> files() {
         return log.cutFiles();
@@ -89,7 +93,11 @@ public final class LogCuts {
      * new leader still has the earlier ones, so all is copied again.
      */
     private boolean isCompactedBeyond(long offset) {
-        return compactor.cleanedOffset().orElse(offset) > offset || (isCompacted() && offset < log.highWatermark());
+        return compactor.cleanedOffset().orElse(offset) > offset
+                || (isCompacted() && offset < log.highWatermark())
+                || gaps().source()
+                        .filter(source -> offset < source.highWatermark())
+                        .isPresent();
     }
 
     /**

@@ -76,6 +76,9 @@ public final class LogTruncation implements LogGuard.Undo {
             rebuildProducers(nowMs);
         }
         flusher.noteTruncated(offset);
+        if (offset == log.logStartOffset()) {
+            log.ownFiles.forgetGapSource();
+        }
         log.producers.highWatermarkAdvanced(log.highWatermark());
     }
 
@@ -149,6 +152,10 @@ public final class LogTruncation implements LogGuard.Undo {
     private void removeAll(long logStartOffset, long nowMs) throws IOException {
         log.noteChanged();
         delete(log.segments.removeFrom(0).reversed(), nowMs);
+        // The mark of an empty log is for the batch that comes next.
+        if (log.logStartOffset() < log.logEndOffset()) {
+            log.ownFiles.forgetGapSource();
+        }
         log.noteEmptied(logStartOffset);
         log.epochs.clear();
         log.producers.clear(logStartOffset);

@@ -2,6 +2,7 @@ package io.ottla.storage.log.partition;
 
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
@@ -145,6 +146,11 @@ public final class LogCopy {
      */
     public void addCutRecords(Path folder) {
         CutRecords.copyAll(environment.disk(), folder, copy.folder());
+    }
+
+    /** Passes on the source of the log's gaps. */
+    public void addGapSource(GapSource source) {
+        copy.cuts().gaps().note(source);
     }
 
     /** Syncs the copy to disk. */

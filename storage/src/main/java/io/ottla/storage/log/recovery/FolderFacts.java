@@ -2,6 +2,7 @@ package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionMetadataFile;
@@ -23,7 +24,8 @@ record FolderFacts(
         ExpectedLog expected,
         OwnFiles.SegmentList list,
         LeftoverFiles.Remains files,
-        long markedStartOffset) {
+        long markedStartOffset,
+        Optional<GapSource> gapSource) {
     private static final ExpectedLog NOTHING = new ExpectedLog(LogCondition.SOUND, 0, 0, Evidence.NONE, false);
 
     /** Lists the folder, and clears it of {@link LeftoverFiles}. */
@@ -35,7 +37,8 @@ record FolderFacts(
         }
         var list = OwnFiles.takeList(disk, request.folder(), all, expected.evidence() == Evidence.SEGMENT_LIST);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);
-        return new FolderFacts(request, ofReplica.isPresent(), expected, list, files, OwnFiles.markedStartIn(all));
+        return new FolderFacts(
+                request, ofReplica.isPresent(), expected, list, files, OwnFiles.markedStartIn(all), GapSource.in(all));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
@@ -16,11 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps the two files in a log's folder that Kafka does not have. Neither needs an fsync, because file systems keep the
- * order of changes to names. Both work on a full disk, where retention could not wait for the data folder's ledger.
+ * Keeps the files in a log's folder that Kafka does not have. None needs an fsync, because file systems keep the
+ * order of changes to names. The first two work on a full disk, where retention could not wait for the data folder's ledger.
  *
  * <p>{@value #LIST} has a line with the base offset and the size of each segment, if there are several. The last one
  * still grows, and is listed with size 0. A start compares the folder with the list. The offsets alone would not show a
@@ -29,6 +31,8 @@ import java.util.TreeMap;
  *
  * <p>The empty file {@code log-start-<offset>} marks the start of a tiered log. After a kill, the checkpoint may have an
  * earlier start, and the first segment does not correct it. Deleted records would then count as missing from the bucket.
+ *
+ * <p>The name of another empty file holds the {@link GapSource}.
  */
 public final class OwnFiles {
     public static final String LIST = "segment-list";
@@ -45,6 +49,7 @@ public final class OwnFiles {
 
     private long markedStartOffset;
     private boolean mayBecomeTiered;
+    private Optional<GapSource> gapSource;
 
     /**
      * @param sizes by base offset
@@ -76,6 +81,7 @@ public final class OwnFiles {
         this.log = log;
         this.listedSegments = found.isListed() ? found.segments().size() : 0;
         this.markedStartOffset = found.markedStartOffset();
+        this.gapSource = found.gapSource();
     }
 
     /**
@@ -185,19 +191,46 @@ public final class OwnFiles {
         }
         Disk disk = log.environment.disk();
         Path former = log.folder.resolve(MARK + markedStartOffset);
-        Path mark = log.folder.resolve(MARK + log.logStartOffset());
         try {
-            if (disk.exists(former)) {
-                disk.rename(former, mark);
-            } else {
-                disk.open(mark, Disk.Mode.CREATE).close();
-            }
+            moveMark(former, log.folder.resolve(MARK + log.logStartOffset()));
             markedStartOffset = log.logStartOffset();
         } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             // A mark that is too high would delete records.
             if (markedStartOffset > log.logStartOffset()) {
                 disk.delete(former);
             }
+        }
+    }
+
+    public Optional<GapSource> gapSource() {
+        return gapSource;
+    }
+
+    public void markGapSource(GapSource source) throws IOException {
+        try {
+            moveMark(log.folder.resolve(gapSource.orElse(source).fileName()), log.folder.resolve(source.fileName()));
+        } catch (NoSuchFileException deleted) {
+            // The folder of a deleted topic may be gone before its log is closed.
+            return;
+        }
+        gapSource = Optional.of(source);
+        log.noteNamesChanged();
+    }
+
+    public void forgetGapSource() throws IOException {
+        if (gapSource.isPresent()) {
+            log.environment.disk().delete(log.folder.resolve(gapSource.get().fileName()));
+            gapSource = Optional.empty();
+            log.noteNamesChanged();
+        }
+    }
+
+    private void moveMark(Path former, Path mark) throws IOException {
+        Disk disk = log.environment.disk();
+        if (disk.exists(former)) {
+            disk.rename(former, mark);
+        } else {
+            disk.open(mark, Disk.Mode.CREATE).close();
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.ottla.storage.log.state;
 
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.segment.SegmentFacts;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The files of a log as its recovery left them.
@@ -25,6 +27,7 @@ public record RecoveredFiles(
         boolean unchanged,
         boolean isListed,
         long markedStartOffset,
+        Optional<GapSource> gapSource,
         long recoveredMs) {
 
     /**
@@ -33,6 +36,6 @@ public record RecoveredFiles(
      */
     RecoveredFiles movedTo(Path newFolder) {
         return new RecoveredFiles(
-                newFolder, segments, snapshots, cutFiles, false, false, markedStartOffset, recoveredMs);
+                newFolder, segments, snapshots, cutFiles, false, false, markedStartOffset, gapSource, recoveredMs);
     }
 }

@@ -1,0 +1,113 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.image.ConfigResource;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Node 3 copies a compacted log from node 1. It has passed the gap of a key's old value, and lacks the new value. */
+@Tag("full")
+class UnfinishedCopyTest {
+    private static final String KEY = "replaced";
+    private static final String RATE = "follower.replication.throttled.rate";
+    private static final ConfigResource COPIER = new ConfigResource(ConfigResource.Type.BROKER, "3");
+
+    private final ScriptedPartition partition = new ScriptedPartition(1);
+    private final SimulatedCluster cluster = partition.cluster;
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    private void writeOldValue() {
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("delete.retention.ms", "3600000");
+        partition.configure("min.insync.replicas", "1");
+        partition.configure("follower.replication.throttled.replicas", "*");
+        cluster.operator().configure(COPIER, RATE, "200");
+        partition.fill(1);
+        leave(3);
+        partition.append(partition.batch(KEY));
+        partition.fill(20);
+    }
+
+    private void leave(int node) {
+        cluster.host(node).kill();
+        partition.await(
+                "the node is out of sync", () -> !partition.state().isr().contains(node));
+    }
+
+    /** The quorum needs node 3 meanwhile, so only its fetches are blocked. */
+    private void leaveSecondBehind() {
+        cluster.network().block(3, 1);
+        partition.start(3);
+        leave(2);
+    }
+
+    private void copyPastGap() {
+        partition.append(partition.batch(KEY));
+        partition.await("the old value is gone", () -> {
+            partition.fill(3);
+            cluster.run(500);
+            return !partition.offsets(1).contains(1L);
+        });
+        cluster.network().mend();
+        partition.start(3);
+        partition.await(
+                "the copy has passed the gap", () -> partition.offsets(3).contains(4L));
+        assertThat(partition.keys(3)).doesNotContain(KEY);
+    }
+
+    private void loseSource() {
+        cluster.host(1).kill();
+        new DiskFaults(cluster).empty(cluster.host(1));
+        cluster.hosts().forEach(SimulatedHost::start);
+        partition.await("node 2 leads", () -> partition.state().leader() == 2);
+        cluster.operator().unset(COPIER, RATE);
+        partition.awaitSound();
+    }
+
+    @Test
+    void theCopyGetsTheOldValueIfTheNewOneIsLost() {
+        writeOldValue();
+        leaveSecondBehind();
+        copyPastGap();
+
+        loseSource();
+
+        assertThat(partition.keys(3)).contains(KEY).isEqualTo(partition.keys(2));
+        assertThat(partition.log(3).cuts().gaps().source()).isEmpty();
+    }
+
+    @Test
+    void theCopyStaysUnfinishedThroughAMoveAndAKill() {
+        writeOldValue();
+        leaveSecondBehind();
+        copyPastGap();
+        Path target = partition.move(3);
+        partition.await("the log has moved", () -> partition.log(3).folder().startsWith(target));
+        cluster.host(3).kill();
+
+        loseSource();
+
+        assertThat(partition.keys(3)).contains(KEY).isEqualTo(partition.keys(2));
+    }
+
+    @Test
+    void theCopyGoesOnAfterACleanElection() {
+        writeOldValue();
+        copyPastGap();
+
+        leave(1);
+        assertThat(partition.log(3).cuts().gaps().unfinishedSource()).isPresent();
+        cluster.operator().unset(COPIER, RATE);
+        partition.await("it is in sync", () -> partition.state().isr().contains(3));
+
+        assertThat(partition.keys(3)).contains(KEY);
+        assertThat(partition.log(3).cuts().files()).isEmpty();
+    }
+}

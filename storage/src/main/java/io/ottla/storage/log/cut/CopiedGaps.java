@@ -1,0 +1,56 @@
+package io.ottla.storage.log.cut;
+
+import io.ottla.storage.log.GapSource;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogState;
+import java.util.Optional;
+
+/** Keeps the {@link GapSource} of a follower's log, until the log is emptied. Used by the log's thread. */
+public final class CopiedGaps {
+    private final LogState log;
+    private final LogGuard guard;
+
+    CopiedGaps(LogState log, LogGuard guard) {
+        this.log = log;
+        this.guard = guard;
+    }
+
+    /**
+     * Empty if the log has copied no gap. Also empty if a later leader's records have taken the place of the source's,
+     * as under a broker that does not know the mark.
+     */
+    public Optional<GapSource> source() {
+        return log.ownFiles
+                .gapSource()
+                .filter(source -> log.epochs
+                                .at(Math.min(source.highWatermark(), log.logEndOffset()) - 1)
+                                .orElse(-1)
+                        <= source.leaderEpoch());
+    }
+
+    /** The source, while the log still lacks records that may have replaced those in its gaps. */
+    public Optional<GapSource> unfinishedSource() {
+        return source().filter(source -> log.logEndOffset() < source.highWatermark());
+    }
+
+    /** Stores the source of a gap. Call it before the batch after the gap is staged. */
+    public void note(GapSource source) {
+        // A new leader's high watermark may be behind that of the last one.
+        long highWatermark = Math.max(
+                source.highWatermark(), source().map(GapSource::highWatermark).orElse(0L));
+        GapSource latest = new GapSource(highWatermark, source.leaderEpoch());
+        if (!log.ownFiles.gapSource().equals(Optional.of(latest))) {
+            guard.runRepeatable("marking a gap in", () -> {
+                log.ownFiles.markGapSource(latest);
+                return null;
+            });
+        }
+    }
+
+    public void forget() {
+        guard.runRepeatable("unmarking the gaps in", () -> {
+            log.ownFiles.forgetGapSource();
+            return null;
+        });
+    }
+}
