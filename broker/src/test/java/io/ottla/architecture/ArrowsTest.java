@@ -3,7 +3,6 @@ package io.ottla.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -15,6 +14,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +31,7 @@ class ArrowsTest {
             "testing",
             "node",
             "config",
+            "observe.console",
             "mirror",
             "api",
             "observe",
@@ -90,9 +91,11 @@ class ArrowsTest {
     }
 
     private static int rank(JavaClass type) {
-        String group = homeOf(type).split("[.]", -1)[0];
-        assertThat(GROUPS).as("the group of %s", type.getName()).contains(group);
-        return GROUPS.indexOf(group);
+        String home = homeOf(type) + ".";
+        return IntStream.range(0, GROUPS.size())
+                .filter(rank -> home.startsWith(GROUPS.get(rank) + "."))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(type.getName() + " belongs to no group"));
     }
 
     /** The package that a class belongs to, below that of the broker. */

@@ -11,7 +11,6 @@ import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
-import io.ottla.broker.mirror.MirrorPage;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.console.MirrorLags;
@@ -184,7 +183,7 @@ final class BrokerRole {
     }
 
     Optional<MirrorLags> mirrorLags() {
-        return mirrors.isPresent() ? Optional.of(new MirrorPage(partitions().views()::current)) : Optional.empty();
+        return mirrors.isPresent() ? Optional.of(new MirrorLags(partitions().views()::current)) : Optional.empty();
     }
 
     private List<ReplicaStatus> troubledReplicas() {
