@@ -3,6 +3,7 @@ package io.ottla.architecture;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +39,7 @@ class ManualLinksTest {
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+ \"");
     private static final Pattern LINE_BREAK = Pattern.compile("\\s*\n\\s*(?:(?:\\*|//|#) )?");
 
-    // Tests run in the folder of their module or of the project.
-    private static final Path PROJECT =
-            Path.of(Files.exists(Path.of("docs")) ? "" : "..").toAbsolutePath().normalize();
+    private static final Path PROJECT = Checkout.root();
 
     private static final List<Path> FILES = new ArrayList<>();
     private static final Map<Path, List<String>> HEADINGS = new HashMap<>();

@@ -2,6 +2,7 @@ package io.ottla.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,17 +38,11 @@ class NoLocksInSourcesTest {
     }
 
     private static List<Path> sourcesOf(String module) throws IOException {
-        Path folder = projectFolder().resolve(module).resolve("src/main/java");
+        Path folder = Checkout.root().resolve(module).resolve("src/main/java");
         List<Path> sources = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder)) {
             files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }
         return sources;
-    }
-
-    /** The project's folder. Tests run there or in the folder of their module. */
-    private static Path projectFolder() {
-        Path here = Path.of("").toAbsolutePath();
-        return Files.exists(here.resolve("wire/pom.xml")) ? here : here.getParent();
     }
 }

@@ -6,7 +6,7 @@ import io.ottla.broker.api.transaction.DescribeTransactionsHandler;
 import io.ottla.broker.api.transaction.EndTxnHandler;
 import io.ottla.broker.api.transaction.InitProducerIdHandler;
 import io.ottla.broker.api.transaction.ListTransactionsHandler;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.transaction.MarkerWriter;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
@@ -48,7 +48,7 @@ public final class TransactionBroker implements MarkerWriter {
 
     public TransactionBroker() {
         coordinators = new TransactionCoordinators(
-                Settings.builder().build().transactions(),
+                SingleNode.transactions(),
                 broker.service,
                 this,
                 answer -> answer.accept(OptionalLong.of(nextProducerId.getAndIncrement())),

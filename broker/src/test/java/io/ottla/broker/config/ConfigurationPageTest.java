@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
+import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,10 +21,7 @@ class ConfigurationPageTest {
     private final String page;
 
     ConfigurationPageTest() throws IOException {
-        // Tests run in the folder of their module or of the project.
-        Path here = Path.of("").toAbsolutePath();
-        Path project = Files.exists(here.resolve("docs")) ? here : here.getParent();
-        page = Files.readString(project.resolve("docs/configuration.md"));
+        page = Files.readString(Checkout.root().resolve("docs/configuration.md"));
     }
 
     /**

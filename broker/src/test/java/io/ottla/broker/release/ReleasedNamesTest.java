@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.OwnKeys;
 import io.ottla.broker.config.Settings;
 import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -76,10 +77,7 @@ class ReleasedNamesTest {
 
     @Test
     void eachSettingAndMetricStillExists() throws IOException {
-        // Tests run in the folder of their module or in that of the project.
-        Path here = Path.of("").toAbsolutePath();
-        Path project = Files.exists(here.resolve("docs")) ? here : here.getParent();
-        List<String> present = names(project.resolve("docs/metrics.md"));
+        List<String> present = names(Checkout.root().resolve("docs/metrics.md"));
 
         assertThat(released("names-1.0.0.txt"))
                 .filteredOn(name -> !present.contains(name))

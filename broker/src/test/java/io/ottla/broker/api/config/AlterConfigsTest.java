@@ -3,7 +3,7 @@ package io.ottla.broker.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
@@ -23,7 +23,7 @@ class AlterConfigsTest {
     private static final int TOPIC = 2;
     private static final int BROKER = 4;
 
-    private final BrokerConfigs file = Settings.builder().build().configs();
+    private final BrokerConfigs file = SingleNode.configs();
     private final DecidingController controller = new DecidingController(file);
     private final AlterConfigsHandler handler =
             new AlterConfigsHandler(controller, new ConfigOfThisBroker(1, file, controller::image));

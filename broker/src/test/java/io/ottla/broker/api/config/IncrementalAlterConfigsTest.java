@@ -3,7 +3,7 @@ package io.ottla.broker.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.observe.logging.LogLevels;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -30,7 +30,7 @@ class IncrementalAlterConfigsTest {
     private static final int APPEND = 2;
     private static final int SUBTRACT = 3;
 
-    private final BrokerConfigs file = Settings.builder().build().configs();
+    private final BrokerConfigs file = SingleNode.configs();
     private final DecidingController controller = new DecidingController(file);
     private final Levels levels = new Levels();
     private final IncrementalAlterConfigsHandler handler =

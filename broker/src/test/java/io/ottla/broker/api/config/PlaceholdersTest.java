@@ -3,7 +3,7 @@ package io.ottla.broker.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.observe.logging.LogLevels;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -33,7 +33,7 @@ class PlaceholdersTest {
     private static final byte BROKER = ConfigResource.Type.BROKER.id();
     private static final byte CLIENT_METRICS = ConfigResource.Type.CLIENT_METRICS.id();
 
-    private final BrokerConfigs file = Settings.builder().build().configs();
+    private final BrokerConfigs file = SingleNode.configs();
     private final DecidingController controller = new DecidingController(file);
     private final ConfigOfThisBroker ofThisBroker = new ConfigOfThisBroker(1, file, controller::image);
 

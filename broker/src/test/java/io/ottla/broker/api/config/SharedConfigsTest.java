@@ -3,8 +3,8 @@ package io.ottla.broker.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.SharedHandler;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.observe.logging.LogLevels;
@@ -37,7 +37,7 @@ class SharedConfigsTest {
             Map.entry(8, "1"),
             Map.entry(8, "2"));
 
-    private final BrokerConfigs file = Settings.builder().build().configs();
+    private final BrokerConfigs file = SingleNode.configs();
     /** The controller of the single node. */
     private final DecidingController single = controller();
     /** The active controller of the other cluster. */

@@ -3,7 +3,7 @@ package io.ottla.broker.api.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.UpdateFeaturesRequest;
@@ -20,8 +20,7 @@ class UpdateFeaturesHandlerTest {
     private static final byte SAFE_DOWNGRADE = 2;
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
-    private final DecidingController controller =
-            new DecidingController(Settings.builder().build().configs());
+    private final DecidingController controller = new DecidingController(SingleNode.configs());
     private final UpdateFeaturesHandler handler = new UpdateFeaturesHandler(controller);
 
     private UpdateFeaturesResponse update(int version, String feature, int level, byte type) {

@@ -2,9 +2,9 @@ package io.ottla.broker.api.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.TopicCreator;
 import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.data.logs.SimulatedBroker;
@@ -33,15 +33,14 @@ class FindCoordinatorHandlerTest {
 
     private FindCoordinatorHandler handler(boolean creates) {
         TopicCreator creator = (command, reply) -> create(command, reply, creates);
-        Settings settings = Settings.builder().build();
         return new FindCoordinatorHandler(
                 () -> broker.service.views().current().image(),
                 new NodeAddresses(SimulatedBroker.NODE_ID, Set.of()),
                 new CoordinatorTopics(
                         InternalTopicCreation.ofOffsets(creator, 50, (short) 1, 1 << 20, () -> 1),
-                        InternalTopicCreation.ofTransactions(creator, settings.transactions(), () -> 1),
+                        InternalTopicCreation.ofTransactions(creator, SingleNode.transactions(), () -> 1),
                         InternalTopicCreation.ofShareStates(
-                                creator, ShareCoordinatorSettings.of(settings.configs()), () -> 1)));
+                                creator, ShareCoordinatorSettings.of(SingleNode.configs()), () -> 1)));
     }
 
     private void create(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply, boolean succeeds) {

@@ -1,8 +1,8 @@
 package io.ottla.broker.api.discovery;
 
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
@@ -25,14 +25,9 @@ public final class NoCoordinators {
                 new CoordinatorTopics(
                         InternalTopicCreation.ofOffsets(NoCoordinators::refuse, 50, (short) 1, 1 << 20, () -> 1),
                         InternalTopicCreation.ofTransactions(
-                                NoCoordinators::refuse,
-                                Settings.builder().build().transactions(),
-                                () -> 1),
+                                NoCoordinators::refuse, SingleNode.transactions(), () -> 1),
                         InternalTopicCreation.ofShareStates(
-                                NoCoordinators::refuse,
-                                ShareCoordinatorSettings.of(
-                                        Settings.builder().build().configs()),
-                                () -> 1)));
+                                NoCoordinators::refuse, ShareCoordinatorSettings.of(SingleNode.configs()), () -> 1)));
     }
 
     private static void refuse(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {

@@ -3,7 +3,7 @@ package io.ottla.broker.api.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
 import io.ottla.broker.coordinator.group.classic.ClassicSettings;
@@ -31,7 +31,6 @@ import io.ottla.wire.message.TxnOffsetCommitRequest;
 import io.ottla.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.ottla.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.ottla.wire.message.TxnOffsetCommitResponse;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -79,11 +78,7 @@ class TxnOffsetCommitTest {
     }
 
     private static GroupCoordinatorKind kind() {
-        var configs = Settings.builder()
-                .listen("localhost", 0)
-                .data(Path.of("unused"))
-                .build()
-                .configs();
+        var configs = SingleNode.configs();
         GroupCoordinatorSettings settings = new GroupCoordinatorSettings(
                 1,
                 (short) 1,

@@ -2,7 +2,7 @@ package io.ottla.broker.api.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.transaction.ProducerIdSource;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
@@ -29,7 +29,7 @@ class InitProducerIdTest {
     private final InitProducerIdHandler handler = new InitProducerIdHandler(
             ids,
             new TransactionCoordinators(
-                    Settings.builder().build().transactions(),
+                    SingleNode.transactions(),
                     broker.service,
                     (marker, partitions, answer) -> {},
                     ids,

@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.group.classic.ClassicSettings;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
@@ -32,7 +32,6 @@ import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,11 +46,7 @@ import java.util.function.Consumer;
  * once.
  */
 final class MachineRun {
-    private static final BrokerConfigs CONFIGS = Settings.builder()
-            .listen("localhost", 0)
-            .data(Path.of("unused"))
-            .build()
-            .configs();
+    private static final BrokerConfigs CONFIGS = SingleNode.configs();
     static final long RETENTION_MS = 7L * 24 * 60 * 60 * 1000;
     static final long RETENTION_CHECK_MS = 600_000;
     private static final String NOT_COORDINATOR = ErrorCode.NOT_COORDINATOR.name();

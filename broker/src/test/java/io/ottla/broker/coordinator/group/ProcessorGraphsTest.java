@@ -2,9 +2,10 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.group.streams.ProcessorGraphs;
 import io.ottla.broker.coordinator.group.streams.StreamsCommand;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription;
@@ -17,11 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a streams group gets and keeps the graph of its application's processors. */
 class ProcessorGraphsTest {
-    private static final Settings WITH_PLUGIN = Settings.builder()
-            .set(ProcessorGraphs.PLUGIN_KEY, "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin")
-            .build();
+    private static final BrokerConfigs WITH_PLUGIN = SingleNode.configsWith(
+            ProcessorGraphs.PLUGIN_KEY, "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin");
 
-    private final StreamsScene scene = new StreamsScene(new MachineRun(1, WITH_PLUGIN.configs()));
+    private final StreamsScene scene = new StreamsScene(new MachineRun(1, WITH_PLUGIN));
     private final StreamsThread first = new StreamsThread(scene, "a", "a", null);
 
     @Test

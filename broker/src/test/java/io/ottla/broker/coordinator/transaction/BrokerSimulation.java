@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.produce.ProduceHandler;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
@@ -86,7 +86,7 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
         Requests requests = new Requests(broker);
         this.markers = new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers());
         this.coordinators = new TransactionCoordinators(
-                Settings.builder().build().transactions(),
+                SingleNode.transactions(),
                 broker.service,
                 this::writeMarkers,
                 answer -> answer.accept(OptionalLong.of(nextProducerId++)),

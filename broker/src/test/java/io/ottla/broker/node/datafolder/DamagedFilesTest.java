@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class DamagedFilesTest {
-    private static final Path PAGE = Path.of("../docs/recovery.md");
+    private static final Path PAGE = Checkout.root().resolve("docs/recovery.md");
     private static final Pattern FILE_NAME = Pattern.compile("`([^`]+)`");
     private static final String THE_REST = "the rest";
     private static final String OUT_OF_USE = "out of use";

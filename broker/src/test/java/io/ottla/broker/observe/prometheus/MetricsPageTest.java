@@ -25,6 +25,7 @@ import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.SecurityImage;
+import io.ottla.testkit.Checkout;
 import io.ottla.testkit.FreePorts;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
@@ -36,7 +37,6 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,10 +172,7 @@ class MetricsPageTest {
     }
 
     private static List<Line> page() throws IOException {
-        // Tests run in the folder of their module or in that of the project.
-        Path here = Path.of("").toAbsolutePath();
-        Path project = Files.exists(here.resolve("docs")) ? here : here.getParent();
-        return Files.readAllLines(project.resolve("docs/metrics.md")).stream()
+        return Files.readAllLines(Checkout.root().resolve("docs/metrics.md")).stream()
                 .filter(line -> line.matches("\\| `(ottla|process|jvm)_.*"))
                 .map(Line::of)
                 .toList();

@@ -3,7 +3,7 @@ package io.ottla.broker.observe.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.dispatch.RequestContext;
@@ -32,8 +32,7 @@ final class PushedTo {
     static final int INTERVAL_MS = 30_000;
     static final int BYTES_MAX = 1 << 20;
 
-    private final DecidingController controller =
-            new DecidingController(Settings.embedded().configs());
+    private final DecidingController controller = new DecidingController(SingleNode.configs());
     private final MetricsRegistry metrics = new MetricsRegistry();
     final ClientInstances instances;
     private long nowMs = 1_000_000;
