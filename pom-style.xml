@@ -48,7 +48,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <configuration>
-          <configLocation>build-tools/checkstyle.xml</configLocation>
+          <configLocation>.mvn/checkstyle.xml</configLocation>
           <sourceDirectories>
             <sourceDirectory>${project.basedir}</sourceDirectory>
           </sourceDirectories>

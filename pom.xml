@@ -18,17 +18,26 @@
   <modules>
     <module>pom-style.xml</module>
     <module>compat-tests/testkit</module>
-    <module>build-tools/wire-codegen</module>
-    <module>build-tools/config-codegen</module>
+    <module>wire/codegen</module>
+    <module>controller/codegen</module>
     <module>wire</module>
     <module>storage</module>
     <module>extensions/s3</module>
-    <module>schemas</module>
+    <module>extensions/schemas</module>
     <module>extensions/schema-formats</module>
     <module>controller</module>
     <module>extensions/plugin-bridge</module>
-    <module>demo</module>
+    <module>package/demo</module>
     <module>package/image/tools</module>
+    <module>broker/parent</module>
+    <module>broker/network</module>
+    <module>broker/replicas</module>
+    <module>broker/coordinators</module>
+    <module>broker/server</module>
+    <module>broker/console</module>
+    <module>broker/library</module>
+    <module>broker/program</module>
+    <module>broker/simulation</module>
     <module>broker</module>
     <module>junit/ottla-junit</module>
     <module>junit/ottla-junit-spring</module>
@@ -47,6 +56,7 @@
     <!-- A fixed timestamp makes two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
+    <distribution>${maven.multiModuleProjectDirectory}/broker/target/ottla</distribution>
 
     <!-- The reference: code is generated from its message specs, and tests compare Ottla with its jars. -->
     <kafka.version>4.4.0</kafka.version>
@@ -505,11 +515,6 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <version>3.2.0</version>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
             <version>3.2.0</version>
           </plugin>
@@ -535,6 +540,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -635,6 +645,23 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>default-clean</id>
+            <configuration>
+              <filesets>
+                <fileset>
+                  <directory>broker/target</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Modules are built in parallel (.mvn/maven.config). This plugin is not marked as thread-safe, but it finds the
            JDKs for this module, which is built alone. So .mvn/jvm.config turns off Maven's warning about it. -->
       <plugin>

@@ -6,337 +6,48 @@
     <artifactId>ottla</artifactId>
     <version>1.0.0</version>
   </parent>
-  <artifactId>ottla-broker</artifactId>
-  <name>Ottla :: broker</name>
+  <artifactId>ottla-distribution</artifactId>
+  <packaging>pom</packaging>
+  <name>Ottla :: distribution</name>
+  <description>The folder broker/target/ottla, from which all packages are made.</description>
 
   <dependencies>
+    <!-- Each part fills its own folder of the distribution, so that bin/ottla can build it at its first use. -->
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-controller</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-schemas</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-plugin-bridge</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-classes</artifactId>
-      <!-- Only the program needs it, and not an embedded broker. -->
-      <optional>true</optional>
-    </dependency>
-    <!-- BoringSSL's native code. The distribution gets it unpacked, and this scope keeps the jars out of lib. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bitbucket.b_c</groupId>
-      <artifactId>jose4j</artifactId>
-      <version>${jose4j.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Optional, so that an embedded broker never changes the version that a project's generated code needs. -->
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-javalite</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>at.yawk.lz4</groupId>
-      <artifactId>lz4-java</artifactId>
-      <!-- Only the program needs it. An embedded broker uses the version that kafka-clients brings. -->
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <!-- Only the program needs it, and not an embedded broker. -->
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <!-- Only the program needs it, and not an embedded broker. -->
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-storage</artifactId>
+      <artifactId>ottla-program</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-schemas</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The distribution contains the demo in a folder of its own. This dependency only makes Maven build the demo first. -->
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-demo</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The distribution also contains Kafka's tools. This dependency only makes Maven build them first. -->
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-tools</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The same for the module for S3. -->
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-s3</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
-    <!-- The same for the formats of schemas. -->
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-schema-formats</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Kafka's own code for the records in __consumer_offsets. Tests compare Ottla's records with it. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-group-coordinator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- A Kerberos server for tests. -->
-    <dependency>
-      <groupId>org.apache.kerby</groupId>
-      <artifactId>kerb-simplekdc</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-tools</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-demo</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- "mvn clean package" cleans this module after its parts have run. So the top module cleans the distribution. -->
+    <directory>target/distribution</directory>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <!-- The program reads its version from the manifest. -->
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-          </archive>
-        </configuration>
-        <!-- The class kafka.Kafka is only for the distribution. A program that embeds the broker may have Kafka's. -->
-        <executions>
-          <execution>
-            <id>default-jar</id>
-            <configuration>
-              <excludes>
-                <exclude>kafka/**</exclude>
-                <exclude>kafka</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>service-jar</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>service</classifier>
-              <attach>false</attach>
-              <includes>
-                <include>kafka/**</include>
-              </includes>
-              <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Removes the libraries of earlier builds, so that no old version stays on the class path. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>empty-libraries</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/lib</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/native</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/demo</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/tools</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/s3</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/ottla/schemas</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Builds the distribution. target/ottla/lib contains the broker and its libraries only. The demo, Kafka's tools,
-           the module for S3 and the formats of schemas have class paths of their own: demo, tools, s3 and schemas. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <id>collect-libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
-            </configuration>
-          </execution>
-          <!-- Unpacks the native code of zstd, snappy and BoringSSL to native/PLATFORM. bin/launcher/options tells why.
-               BoringSSL's jar is in no package, so its licenses and its notice go to native/licenses. -->
-          <execution>
-            <id>collect-native-code</id>
-            <phase>package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>zstd-jni,snappy-java,netty-tcnative-boringssl-static</includeArtifactIds>
-              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so,META-INF/native/*.so,META-INF/*.txt,META-INF/license/*</includes>
-              <fileMappers>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>.*tcnative_linux_(\w+)</pattern>
-                  <replacement>native/$1/libnetty_tcnative</replacement>
-                </fileMapper>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>aarch_64</pattern>
-                  <replacement>aarch64</replacement>
-                </fileMapper>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>.*[Ll]inux/</pattern>
-                  <replacement>native/</replacement>
-                </fileMapper>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>amd64</pattern>
-                  <replacement>x86_64</replacement>
-                </fileMapper>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>META-INF/(license/)?</pattern>
-                  <replacement>native/licenses/</replacement>
-                </fileMapper>
-              </fileMappers>
-              <outputDirectory>${project.build.directory}/ottla</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-            </configuration>
-          </execution>
           <!-- Some libraries come without the text of their license. These jars have the standard wording. -->
           <execution>
             <id>collect-licenses</id>
@@ -367,25 +78,8 @@
                   </fileMappers>
                 </artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}/ottla/image/licenses</outputDirectory>
+              <outputDirectory>${distribution}/image/licenses</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
-            </configuration>
-          </execution>
-          <execution>
-            <id>collect-broker</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${project.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -401,7 +95,7 @@
               <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/ottla</outputDirectory>
+              <outputDirectory>${distribution}</outputDirectory>
               <resources>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}</directory>
@@ -423,32 +117,6 @@
                   <excludes>
                     <exclude>image/tools/**</exclude>
                   </excludes>
-                </resource>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/demo/target/lib</directory>
-                  <targetPath>demo</targetPath>
-                </resource>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/extensions/s3/target/lib</directory>
-                  <targetPath>s3</targetPath>
-                </resource>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/extensions/schema-formats/target</directory>
-                  <includes>
-                    <include>ottla-schema-formats-${project.version}.jar</include>
-                  </includes>
-                  <targetPath>schemas</targetPath>
-                </resource>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/package/image/tools/target/lib</directory>
-                  <targetPath>tools</targetPath>
-                </resource>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/package/image/tools</directory>
-                  <includes>
-                    <include>classes</include>
-                  </includes>
-                  <targetPath>tools</targetPath>
                 </resource>
               </resources>
             </configuration>

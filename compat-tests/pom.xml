@@ -22,8 +22,9 @@
     <!-- The broker runs as a separate process. This dependency only sets the order of the build. -->
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-distribution</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>

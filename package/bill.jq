@@ -5,9 +5,6 @@
 #   $version  Ottla's version
 #   $java     the version of the Java runtime
 
-# The broker's module makes a second jar, with the class kafka.Kafka. Maven's bills know only a module's main jar.
-def service_jar: .purl |= sub("\\?"; "?classifier=service&") | ."bom-ref" = .purl;
-
 # The jar of the schemas' formats contains the libraries of its module. Their references must differ from those of jars.
 def with_libraries($bills):
   .components = [
@@ -20,7 +17,7 @@ def with_libraries($bills):
 . as $bills
 | INDEX(.[] | .metadata.component, .components[]?; "\(.name)-\(.version).jar")
 | .["ottla-schema-formats-\($version).jar"] |= with_libraries($bills)
-| (. + {"ottla-broker-\($version)-service.jar": (.["ottla-broker-\($version).jar"] | service_jar)}) as $known
+| . as $known
 | [
     $jars
     | scan("([0-9a-f]{64}) .*/(.*)") as [$hash, $file]

@@ -118,7 +118,7 @@ def tests() -> Iterator[Step]:
 
 def sweeps() -> Iterator[Step]:
     """Has steps for each simulation in the sources. With one given seed, they run a range without gaps or overlaps."""
-    for file in sorted(CHECKOUT.glob("*/src/test/java/**/*SimulationTest.java")):
+    for file in sorted(CHECKOUT.glob("**/src/test/java/**/*SimulationTest.java")):
         if "@Seeded" not in file.read_text():
             continue
         name = file.name.removesuffix("SimulationTest.java")

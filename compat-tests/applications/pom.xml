@@ -47,8 +47,9 @@
     <!-- The tests start Ottla and Kafka as separate programs. These dependencies only set the order of the build. -->
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-distribution</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -33,8 +33,9 @@
          set the order of the build. -->
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-distribution</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { runInContext } from 'node:vm'
 
-const FOLDER = new URL('../../broker/src/main/resources/io/ottla/broker/observe/console/', import.meta.url)
+const FOLDER = new URL('../../broker/console/src/main/resources/io/ottla/broker/observe/console/', import.meta.url)
 const read = name => readFileSync(new URL(name, FOLDER), 'utf8')
 
 const ALL = Array.from(read('console.html').matchAll(/<script src="(.+?)"/g), ([, filename]) => filename)

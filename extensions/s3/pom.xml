@@ -80,12 +80,12 @@
             <goals>
               <goal>clean</goal>
             </goals>
-            <phase>initialize</phase>
+            <phase>prepare-package</phase>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/lib</directory>
+                  <directory>${distribution}/s3</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -96,10 +96,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
+          <outputDirectory>${distribution}/s3</outputDirectory>
         </configuration>
       </plugin>
-      <!-- Copies the class path to target/lib. The distribution has it as its folder "s3". -->
+      <!-- Fills the folder "s3" of the distribution. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -114,7 +114,7 @@
               <includeScope>runtime</includeScope>
               <!-- The SDK logs through the broker's copy. -->
               <excludeGroupIds>org.slf4j</excludeGroupIds>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${distribution}/s3</outputDirectory>
             </configuration>
           </execution>
         </executions>

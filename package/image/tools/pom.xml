@@ -102,12 +102,12 @@
             <goals>
               <goal>clean</goal>
             </goals>
-            <phase>initialize</phase>
+            <phase>prepare-package</phase>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/lib</directory>
+                  <directory>${distribution}/tools</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -118,10 +118,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
+          <outputDirectory>${distribution}/tools</outputDirectory>
         </configuration>
       </plugin>
-      <!-- Copies the class path to target/lib. The distribution has it as its folder "tools". -->
+      <!-- Fills the folder "tools" of the distribution. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -144,7 +144,31 @@
                 jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
                 log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni
               </includeArtifactIds>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${distribution}/tools</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>collect-list-of-tools</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${distribution}/tools</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}</directory>
+                  <includes>
+                    <include>classes</include>
+                  </includes>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>

@@ -12,7 +12,7 @@ public final class Installation {
 
     /**
      * The root of the source tree: the system property {@code ottla.root}, or else the working directory or its nearest
-     * parent that holds {@code build-tools}.
+     * parent that holds {@code pom-style.xml}.
      */
     public static Path root() {
         String given = System.getProperty("ottla.root");
@@ -20,7 +20,7 @@ public final class Installation {
             return Path.of(given).toAbsolutePath().normalize();
         }
         Path folder = Path.of("").toAbsolutePath();
-        while (folder != null && !Files.isDirectory(folder.resolve("build-tools"))) {
+        while (folder != null && !Files.exists(folder.resolve("pom-style.xml"))) {
             folder = folder.getParent();
         }
         if (folder == null) {

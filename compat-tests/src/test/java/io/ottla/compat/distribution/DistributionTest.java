@@ -23,7 +23,8 @@ class DistributionTest {
     private static final List<String> CODECS = List.of("lz4-java", "snappy-java", "zstd-jni");
 
     private static final List<String> NAMED = List.of(
-            "ottla-(wire|storage|schemas|controller|plugin-bridge|broker)",
+            "ottla-(wire|storage|schemas|controller|plugin-bridge|broker|program)",
+            "ottla-broker-(network|replicas|coordinators|server|console)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
             "netty-tcnative-classes",
             "jctools-core",
@@ -114,7 +115,9 @@ class DistributionTest {
     void theBrokerHasNoClassesOfKafka() throws IOException {
         for (Path jar : jars("lib")) {
             // That jar has Ottla's own class kafka.Kafka.
-            String ofKafka = jar.toString().endsWith("-service.jar") ? "org/apache/kafka/.*" : "(org/apache/)?kafka/.*";
+            String ofKafka = jar.getFileName().toString().startsWith("ottla-program-")
+                    ? "org/apache/kafka/.*"
+                    : "(org/apache/)?kafka/.*";
             try (JarFile opened = new JarFile(jar.toFile())) {
                 assertThat(opened.stream().map(Object::toString))
                         .as(jar.toString())
