@@ -56,6 +56,8 @@
     <!-- A fixed timestamp makes two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.proc>none</maven.compiler.proc>
+    <java.program>${java.home}/bin/java</java.program>
     <distribution>${maven.multiModuleProjectDirectory}/broker/target/ottla</distribution>
 
     <!-- The reference: code is generated from its message specs, and tests compare Ottla with its jars. -->
@@ -128,8 +130,6 @@
     <tier.compat.tags>quick</tier.compat.tags>
     <!-- Test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own. -->
     <tier.forks>2</tier.forks>
-    <!-- Error Prone triples the time to compile. Without its profile, this harmless option takes its place. -->
-    <static.analysis.arg>-Xdiags:compact</static.analysis.arg>
 
     <!-- The options of each test JVM. Surefire reads this property. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
@@ -337,6 +337,38 @@
 
   <profiles>
     <profile>
+      <!-- Maven's own JDK is too old for the code. The newest installed one compiles it, in a process for each module. -->
+      <id>other-jdk</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <properties>
+        <!-- The toolchain finds a program by its bare name. -->
+        <java.program>java</java.program>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Modules are built in parallel (.mvn/maven.config). This plugin is not marked as thread-safe, but it finds the
+               JDKs for this module, which is built alone. So .mvn/jvm.config turns off Maven's warning about it. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-jdk</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[21,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The modules that are slow or download much. compat-tests/run builds them. -->
       <id>matrix</id>
       <modules>
@@ -365,7 +397,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Compiles with Error Prone, in any tier. -->
+      <!-- Compiles with Error Prone, in any tier. That takes three times as long. -->
       <id>error-prone</id>
       <activation>
         <property>
@@ -373,11 +405,39 @@
           <value>true</value>
         </property>
       </activation>
-      <properties>
-        <static.analysis.arg>${error.prone.arg}</static.analysis.arg>
-      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- .mvn/jvm.config opens the same packages, for a compiler inside Maven's JVM. -->
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>${error.prone.arg}</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
           <!-- Error Prone sees only what is compiled, so the classes of an earlier build have to go. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -571,38 +631,15 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
               <!-- "try" is off. It warns of resources that a block only closes. -->
               <arg>-Xlint:all,-processing,-serial,-options,-classfile,-try</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${static.analysis.arg}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <!-- Compiler runs are short: the first compiler tier and a serial collector take about half the CPU. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -658,25 +695,6 @@
                   <directory>broker/target</directory>
                 </fileset>
               </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Modules are built in parallel (.mvn/maven.config). This plugin is not marked as thread-safe, but it finds the
-           JDKs for this module, which is built alone. So .mvn/jvm.config turns off Maven's warning about it. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>newest-jdk</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <!-- Always selects a JDK. Without this, the build may start the "java" on the PATH. -->
-              <useJdk>Never</useJdk>
             </configuration>
           </execution>
         </executions>

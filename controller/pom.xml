@@ -85,7 +85,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.program}</executable>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>

@@ -199,7 +199,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.program}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>

@@ -86,7 +86,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.program}</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
