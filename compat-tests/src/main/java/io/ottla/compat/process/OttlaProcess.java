@@ -38,7 +38,7 @@ public final class OttlaProcess extends BrokerProcess {
     @Override
     List<String> command() {
         List<String> command = new ArrayList<>();
-        if (Tier.current() != Tier.LONG) {
+        if (Tier.hasCheapStarts()) {
             // A broker that lives for seconds would spend most of its CPU time in the second compiler.
             command.addAll(List.of("env", "OTTLA_OPTS=-XX:TieredStopAtLevel=1"));
         }

@@ -29,12 +29,12 @@ public final class ReferenceTool {
 
     /**
      * Runs the tool from Ottla's distribution, if it is there. That has the same classes of Kafka, and starts them with
-     * half the CPU time. The long tier always uses Kafka's own class path.
+     * half the CPU time. Without {@link Tier#hasCheapStarts}, it uses Kafka's own class path.
      *
      * @param input the file for the standard input; null for none
      */
     public static ToolResult runPacked(String mainClass, List<String> arguments, Path input) {
-        Optional<String> name = Tier.current() == Tier.LONG ? Optional.empty() : packedName(mainClass);
+        Optional<String> name = Tier.hasCheapStarts() ? packedName(mainClass) : Optional.empty();
         if (name.isEmpty()) {
             return run(mainClass, arguments, input);
         }

@@ -13,6 +13,11 @@ public enum Tier {
         return valueOf(System.getProperty("ottla.tier", "long").toUpperCase(Locale.ROOT));
     }
 
+    /** Whether brokers and tools start in the way that costs least. {@code -Dottla.cheap.starts=true} asks for it in the long tier. */
+    public static boolean hasCheapStarts() {
+        return current() != LONG || Boolean.getBoolean("ottla.cheap.starts");
+    }
+
     /** Chooses the size of a test, such as its number of records or of kills. */
     public static int size(int usual, int inLongTier) {
         return current() == LONG ? inLongTier : usual;
