@@ -1,146 +1,174 @@
-"""The steps of .ci/long. Each is planned for 15 minutes on two cores, and must stay under 30."""
+"""The steps of .ci/long, which must end within 140 minutes on two slow cores.
 
-import os
+They have the tests that docs/guarantees.md names, those with the tag "long", and all seeds of the seeded ones. The
+other tests are left to .ci/run, and the largest forms to .ci/deep.
+"""
+
 import sys
-from collections.abc import Iterator
-from pathlib import Path
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
+from commands import BUILD, JUNIT, in_virtual_time, script, soak
+from junit import CHECKOUT
 from runner import main
-from step import Step
-
-CHECKOUT = Path(__file__).resolve().parents[2]
+from step import BACKGROUND, PLACES, Step
+from suite import JavaClass, Suite
 
 FORMER_RELEASE = "5d544def7"
 
-# The first build has emptied the folders of libraries. Doing so again would delete the class archives.
-KEEP_BUILD = ["env", f"MAVEN_OPTS={os.environ.get('MAVEN_OPTS', '')} -Dmaven.clean.skip=true"]
-MAVEN = "mvn --batch-mode --no-transfer-progress"
-VERIFY = [*KEEP_BUILD, *MAVEN.split(), "verify", "-Plong"]
-NO_STYLE = ["-Dspotless.check.skip", "-Dcheckstyle.skip"]
+# compat-tests/run has the tests of these modules.
+MATRIX_MODULES = ("compat-tests/clients", "compat-tests/image", "compat-tests/applications", "junit/examples")
 
-BUILD = f""".ci/install-all && {MAVEN} package -Plong,matrix -DskipTests \
-&& touch broker/target/ottla/built bench/target/built && bin/ottla prepare"""
+OPTIONS = [
+    "-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla",
+    "-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100",
+]
+BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 
-MANY_FAULTS = [
-    "-Dcompat.targets=ottla,reference", "-Dcluster.kills=20", "-Dcluster.cuts=10", "-Dquorum.kills=20", "-Dquorum.cuts=10",
-    "-Dmix.seconds=600", "-DargLine=-Xmx6g --enable-native-access=ALL-UNNAMED",
+# Tests without the tag "long" that do more here than in .ci/run, by their tier or by a fresh seed.
+LARGER_HERE = ["CutLinksTest", "MixedTest", "ReleaseUpgradeTest"]
+
+# The cases that deep sweeps and the long soak have found. The shorter runs here would seldom meet them again.
+RARE_CASES = [
+    "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "InSyncReplicasTest", "InterruptedSnapshotTest",
+    "LateLeadTest", "RegexSubscriptionsTest", "RemovedLogTest", "ReturningReplicaTest", "SlowRollTest",
+    "StreamsMembershipTest", "UnfinishedCopyTest",
 ]
 
-# The classes of each step, as the ends of their paths without "Test.java". A class belongs to the first step that
-# matches it, and to "others" if none does.
-CLASSES = {
-    "upgrade": "compat/cluster/RollingUpgrade",
-    "mixed-cluster-kills": "compat/cluster/MixedQuorum compat/cluster/MixedReplication",
-    "mixed-clusters": "compat/cluster/Mixed*",
-    "move": "compat/cluster/Move",
-    # Side by side, these three clusters would leave too little CPU time for the starts of their nodes.
-    "controller-kills": "compat/cluster/ActiveControllerKilled",
-    "leader-kills": "compat/cluster/LeaderPause",
-    "cluster-kills": "compat/cluster/KilledBrokers",
-    "cluster-outages": "compat/cluster/*Once",
-    "cluster-cuts": "compat/cluster/Cut*",
-    "cluster": "compat/cluster/*",
-    "accidents": "compat/accidents/Accidents",
-    "busy-machine": "compat/accidents/BusyMachine",
-    "other-accidents": "compat/accidents/*",
-    "short-soak": "bench/soak/**/*",
-    "mix": "compat/mix/Mixed",
-    "mirrors": "compat/mirror/*",
-    "bucket": "compat/tier/*",
-    "transaction-kills": "compat/transactions/*Kill",
-    "transactions": "compat/transactions/*",
-    "streams": "compat/streams/*",
-    "groups": "compat/groups/*",
-    "share-groups": "compat/share/*",
-    "tools": "compat/tools/*",
-    "clients": "compat/clients/* compat/acl/* compat/badinput/* compat/differential/* compat/plugins/*",
-    "folders": "compat/formats/* compat/disk/* compat/crash/* compat/budget/*",
-    "distribution": "compat/distribution/* compat/demo/*",
-    "simulations": "*Simulation",
-    "simulated-nodes": "broker/node/simulation/*",
-    "broker": "ottla/broker/**/*",
-    "storage": "ottla/storage/**/* ottla/s3/*",
+# Long tests that only .ci/deep runs, each with the test here that it comes closest to.
+DEEP_ONLY = {
+    "ExactlyOnceKillTest#eachOfAHundredThousandRecordsArrivesOnce": "eachRecordArrivesOnce",
+    "LeaderPauseTest": "KilledBrokersTest",
+    "MoveTest#aClusterWithTlsScramAndAclsMovesAndGoesBack": "SecurityHandoverTest",
+    "MoveTest#aPlainClusterMovesAndGoesBack": "allNodesMoveAndOneGoesBack",
+    "RollingRestartTest#kafkaRefusesNoWrite": "ottlaRefusesNoWrite",
+    "RollingUpgradeTest#kafkaTakesOverAllNodesAndGivesOneBack": "MoveTest",
+    "ShareToolsKillTest": "QueueFailoverTest",
+    "SoakTest#aShortSoakHasNoAnomaly": "the soak",
+    "StageKillTest#allPartitionsAgreeOnTheOutcomeInManyRounds": "allPartitionsAgreeOnTheOutcome",
+    "StaticQuorumTest#votersOfOttlaAndKafkaBecomeDynamic": "aLostFolderIsReplacedAndTheVotersBecomeDynamic",
+    "StreamsGroupKillsTest#resultsAreRightOnOneNode": "resultsAreRightOnThreeNodes",
+    "WordCountTest#eachOfAHundredThousandWordsIsCountedOnce": "eachWordIsCountedOnce",
 }
 
 
-def portions(count: int) -> dict[str, str]:
-    return {str(number): f"-Dottla.portion={number}/{count}" for number in range(1, count + 1)}
+@dataclass(frozen=True)
+class Group:
+    """Classes that share a JVM, and the brokers in it."""
+
+    name: str
+    patterns: str
+    places: int = 1
+    portions: int = 1
+    options: tuple[str, ...] = ()
+    before: tuple[str, ...] = ()
 
 
-# These classes take too long for one step. Each option selects a part of their cases.
-PARTS = {
-    "move": portions(3),
-    "cluster-kills": portions(3),
-    "accidents": portions(4),
-    "mix": {broker: f"-Dcompat.targets={broker}" for broker in ("ottla", "reference")},
-}
+# A class belongs to the first group that matches it. Slow groups come early, so that none ends long after the others.
+GROUPS = [
+    Group("busy-machine", "accidents.BusyMachine", places=PLACES),
+    Group("accidents", "accidents.Accidents", portions=4),
+    Group("move", "compat.cluster.Move"),
+    Group("upgrade", "cluster.RollingUpgrade", before=(".ci/with-release", FORMER_RELEASE)),
+    # Here, the option chooses the controllers. Ottla's brokers are under test with both.
+    Group("mixed-clusters", "compat.cluster.Mixed*", options=(BOTH_BROKERS,)),
+    Group("cluster-kills", "compat.cluster.*Kill* cluster.QueueFailover"),
+    Group("cluster-outages", "compat.cluster.*Once compat.cluster.Cut* compat.mix.*"),
+    Group("cluster", "compat.cluster.*"),
+    Group("mirrors", "compat.mirror.*"),
+    Group("other-accidents", "compat.accidents.* bench.soak.*"),
+    Group("transactions", "compat.transactions.*"),
+    Group("streams", "compat.streams.*"),
+    Group("groups", "compat.groups.* compat.share.*"),
+    Group("folders", "compat.formats.* compat.disk.* compat.crash.* compat.budget.*"),
+    Group("tools", "compat.tools.*"),
+    Group("bucket", "compat.tier.* ottla.s3.*"),
+    Group("distribution", "compat.distribution.* compat.demo.*"),
+    Group("clients", "ottla.compat.*"),
+    Group("simulated-nodes", "node.simulation.*", places=BACKGROUND),
+    Group("broker", "ottla.broker.*"),
+    Group("others", "*"),
+]
 
-SEEDS = 5_000
-SEEDS_OF_CLUSTER = 10_000
+# The seeds of a sweep. A simulation without a line has as many as its @Seeded says.
+SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "OrderedQueue": 100, "ShareGroup": 60, "Schema": 20}
 
-# The seeds in one step of a sweep, by the cost of a seed. A simulation without a line gets the smallest number.
-SEEDS_A_STEP = {
-    "Schema": 500,
-    **dict.fromkeys(["Mirror", "OrderedQueue", "SelfBalance", "ShareGroup"], 1_250),
-    "Cluster": 2_000,
-    **dict.fromkeys(["Controller", "Tiered"], 2_500),
-    **dict.fromkeys(["Broker", "ClassicGroup", "ConsumerGroup", "Group", "Quorum", "Replication"], 5_000),
-    **dict.fromkeys(["Streams", "Transaction"], 5_000),
-}
-
-
-def script(name: str, *command: str) -> Step:
-    return Step(name, lambda _: [*KEEP_BUILD, *command])
-
-
-def patterns(classes: str) -> list[str]:
-    return [f"**/{path}Test.java" for path in classes.split()]
-
-
-def maven(name: str, options: list[str], seed_offset: int = 0, before: tuple[str, ...] = ()) -> Step:
-    return Step(name, lambda seed: [*before, *VERIFY, *options, f"-Dottla.seed={seed + seed_offset}"], counts_tests=True)
-
-
-def tests() -> Iterator[Step]:
-    """Divides the long tier. Each step excludes the classes of the earlier ones, and the last one only excludes."""
-    # Surefire's default, which any other value replaces.
-    taken = ["**/*$*"]
-    for name, classes in CLASSES.items():
-        options = [*NO_STYLE, *MANY_FAULTS, f"-Dsurefire.includes={','.join(patterns(classes))}"]
-        options.append(f"-Dsurefire.excludes={','.join(taken)}")
-        if name in PARTS:
-            yield from (maven(f"tests/{name}/{part}", [*options, option]) for part, option in PARTS[name].items())
-        else:
-            yield maven(f"tests/{name}", options, before=(".ci/with-release", FORMER_RELEASE) if name == "upgrade" else ())
-        taken += patterns(classes)
-    yield maven("tests/others", [*MANY_FAULTS, f"-Dsurefire.excludes={','.join(taken)}"])
+# Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
+FIRST_SEED = 1
 
 
-def sweeps() -> Iterator[Step]:
-    """Has steps for each simulation in the sources. With one given seed, they run a range without gaps or overlaps."""
-    for file in sorted(CHECKOUT.glob("**/src/test/java/**/*SimulationTest.java")):
-        if "@Seeded" not in file.read_text():
+def choices(test: JavaClass, named: Iterable[str]) -> list[str]:
+    """Returns the arguments of junit.py for the tests that this class has here."""
+
+    def among(names: Iterable[str]) -> list[str]:
+        return [f"{test.package}.{name}" for name in names if test.is_named(name)]
+
+    if test.simple_name in DEEP_ONLY or test.module.startswith(MATRIX_MODULES):
+        return []
+    tags = ["long"] * test.has_long_tests() + ["seeded"] * test.is_seeded()
+    chosen = [*among(named), *(f"{test.name}@{tag}" for tag in tags), *(f"!{name}" for name in among(DEEP_ONLY))]
+    return [f"{test.module}:{choice}" for choice in chosen]
+
+
+def in_real_time(name: str, group: Group, arguments: list[str]) -> Step:
+    command = [*group.before, *JUNIT, *OPTIONS, *group.options, *arguments]
+    return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places)
+
+
+def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str) -> Iterator[Step]:
+    left = dict(arguments_of)
+    for group in GROUPS:
+        name = f"{prefix}/{group.name}"
+        chosen = [argument for test in list(left) if test.matches(group.patterns) for argument in left.pop(test)]
+        if not chosen:
             continue
-        name = file.name.removesuffix("SimulationTest.java")
-        count = SEEDS_A_STEP.get(name, min(SEEDS_A_STEP.values()))
-        options = [*NO_STYLE, f"-Dsurefire.includes=**/{file.name}", f"-Dottla.seeds={count}"]
-        options.append("-DargLine=-Xms1g -Xmx2g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED")
-        for number, offset in enumerate(range(0, SEEDS_OF_CLUSTER if name == "Cluster" else SEEDS, count), 1):
-            yield maven(f"sweeps/{name}/{number}", options, offset)
+        arguments = [*options, *chosen]
+        if group.places == BACKGROUND:
+            yield in_virtual_time(name, arguments, FIRST_SEED)
+        elif group.portions == 1:
+            yield in_real_time(name, group, arguments)
+        else:
+            for number in range(1, group.portions + 1):
+                yield in_real_time(f"{name}/{number}", group, [*arguments, f"-Dottla.portion={number}/{group.portions}"])
+
+
+def tests(suite: Suite) -> Iterator[Step]:
+    named = [*suite.promised(), *LARGER_HERE, *RARE_CASES]
+    left = {test: choices(test, named) for test in suite.tests}
+    for name, test in suite.simulations().items():
+        count = [f"-Dottla.seeds={SEEDS[name]}"] if name in SEEDS else []
+        yield in_virtual_time(f"sweeps/{name}", [*count, *left.pop(test)], FIRST_SEED)
+    models = [test for test in left if test.is_seeded() and not test.matches("node.simulation.* ottla.compat.*")]
+    yield in_virtual_time("tests/models", [choice for test in models for choice in left.pop(test)], FIRST_SEED)
+    yield from grouped("tests", left)
+
+
+def on_kafka(suite: Suite) -> Iterator[Step]:
+    """A run on Kafka shows that a test is right, and that holds until the test or Kafka changes."""
+    due = suite.due_on_kafka(FORMER_RELEASE)
+    return grouped("kafka", {test: choices(test, [test.simple_name]) for test in due}, BOTH_BROKERS)
+
+
+def matrix(suite: Suite, part: str) -> Step:
+    # Kafka has no schema registry.
+    untried = suite.untried_on_kafka(FORMER_RELEASE, f"compat-tests/{part}", ":!*.md", ":(exclude,icase)*schema*")
+    return script(f"matrix/{part}", "compat-tests/run", "--part", part, "--target", "both" if untried else "ottla")
 
 
 def steps() -> list[Step]:
-    return [
-        *tests(),
-        *(script(f"matrix/{part}", "compat-tests/run", "--part", part) for part in ("clients", "tools", "applications")),
-        script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run"),
-        script("packages/chart", "compat-tests/chart/run"),
-        script("packages/kinds", "package/test"),
-        Step("packages/release", lambda _: ["package/test-release"]),
-        *sweeps(),
-        Step("soak", lambda seed: [*KEEP_BUILD, "bench/soak", "--time", "2h", "--seed", str(seed)], limit_s=3 * 3600),
+    suite = Suite(CHECKOUT)
+    listed = [
+        matrix(suite, "clients"),
+        matrix(suite, "applications"),
+        soak(15, places=1),
+        *tests(suite),
+        *on_kafka(suite),
+        Step("packages/release", lambda _: ["package/test-release"], places=2),
+        script("packages/kinds", "package/test", places=1),
+        script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
+    return sorted(listed, key=lambda step: -step.places)
 
 
 if __name__ == "__main__":
-    sys.exit(main(CHECKOUT, Step("build", lambda _: ["sh", "-c", BUILD]), steps()))
+    sys.exit(main(CHECKOUT, BUILD, steps()))

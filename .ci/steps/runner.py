@@ -7,13 +7,15 @@ import fcntl
 import random
 import signal
 import sys
+import threading
 import time
 from collections.abc import Iterator
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from datetime import datetime, timezone
 from pathlib import Path
 
 from journal import INTERRUPTED, PASSED, Attempt, Journal, sources_of
-from step import Step
+from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
 
@@ -26,6 +28,9 @@ class Run:
         self.journal = journal
         self.build = build
         self.seed = seed
+        self.stop = threading.Event()
+        # 'mvn clean' deletes this mark with the build.
+        self.mark = checkout / "target" / "built-for-steps"
 
     def latest(self, step: Step, sources: str) -> Attempt | None:
         """Returns the last attempt on these sources, or else the last of all."""
@@ -45,26 +50,44 @@ class Run:
             latest = self.latest(step, sources)
             return 0 if latest is None or latest.result == INTERRUPTED else 1 if latest.has_failed() else 2
 
-        for step in sorted(steps, key=turn):
-            with locked(self.journal.lock_of(step.name)) as is_ours:
-                if not is_ours:
-                    print(f"{step.name} runs in another checkout")
-                elif step.name in repeated or not self.has_passed(step, sources_of(self.checkout)):
-                    if not self.is_built():
+        waiting = [step for step in sorted(steps, key=turn) if self.is_due(step, repeated, sources)]
+        running: dict[Future[None], Step] = {}
+        with ThreadPoolExecutor(PLACES + BACKGROUND_STEPS) as threads:
+            try:
+                while waiting or running:
+                    step = next_to_start(waiting, list(running.values()))
+                    if step and self.is_built():
+                        waiting.remove(step)
+                        running[threads.submit(self.run_once, step, repeated)] = step
+                    elif running:
+                        for ended in wait(running, return_when=FIRST_COMPLETED).done:
+                            ended.result()
+                            del running[ended]
+                    elif not threads.submit(self.run_build).result():
                         return
-                    self.attempt(step)
+            finally:
+                self.stop.set()
+
+    def is_due(self, step: Step, repeated: list[str], sources: str) -> bool:
+        return step.name in repeated or not self.has_passed(step, sources)
+
+    def run_once(self, step: Step, repeated: list[str]) -> None:
+        with locked(self.journal.lock_of(step.name)) as is_ours:
+            if not is_ours:
+                say(f"{step.name} runs in another checkout")
+            elif self.is_due(step, repeated, sources_of(self.checkout)):
+                self.attempt(step)
 
     def is_built(self) -> bool:
-        """Builds the present sources, unless that is done. 'mvn clean' deletes the mark with the build."""
-        mark = self.checkout / "target" / "built-for-steps"
+        return self.mark.exists() and self.mark.read_text() == sources_of(self.checkout)
+
+    def run_build(self) -> bool:
         sources = sources_of(self.checkout)
-        if mark.exists() and mark.read_text() == sources:
-            return True
-        mark.unlink(missing_ok=True)
+        self.mark.unlink(missing_ok=True)
         if self.attempt(self.build).result != PASSED:
             return False
-        mark.parent.mkdir(exist_ok=True)
-        mark.write_text(sources)
+        self.mark.parent.mkdir(exist_ok=True)
+        self.mark.write_text(sources)
         return True
 
     def seed_for(self, step: Step) -> int:
@@ -72,25 +95,24 @@ class Run:
         if self.seed is not None:
             return self.seed
         ended = [attempt for attempt in self.journal.attempts(step.name) if attempt.result != INTERRUPTED]
-        return ended[-1].seed if ended and ended[-1].has_failed() else random.randrange(10**6, 2 * 10**9)
+        if ended and ended[-1].has_failed():
+            return ended[-1].seed
+        return random.randrange(10**6, 2 * 10**9) if step.seed is None else step.seed
 
     def attempt(self, step: Step) -> Attempt:
         begun = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%S.%fZ")
         attempt = Attempt(step.name, begun, sources_of(self.checkout), self.seed_for(step))
         log = self.journal.log_of(attempt)
         self.journal.store(attempt)
-        print(f"{time.strftime('%H:%M')} {step.name}: {log}", flush=True)
+        say(f"{time.strftime('%H:%M')} {step.name}: {log}")
         begun_s = time.monotonic()
-        result, note = step.run(attempt.seed, self.checkout, log)
+        result, note = step.run(attempt.seed, self.checkout, log, self.stop)
         sources = attempt.sources if sources_of(self.checkout) == attempt.sources else attempt.sources + "+edited"
         seconds = round(time.monotonic() - begun_s)
         attempt = dataclasses.replace(attempt, sources=sources, result=result, seconds=seconds, note=note)
         self.journal.store(attempt)
-        if result == INTERRUPTED:
-            raise KeyboardInterrupt
-        if attempt.has_failed():
-            print(*log.read_text(errors="replace").splitlines()[-SHOWN_LINES:], sep="\n")
-        print(f"{time.strftime('%H:%M')} {step.name}: {result} after {seconds} s", flush=True)
+        shown = log.read_text(errors="replace").splitlines()[-SHOWN_LINES:] if attempt.has_failed() else []
+        say(*shown, f"{time.strftime('%H:%M')} {step.name}: {result} after {seconds} s")
         return attempt
 
     def row(self, step: Step, sources: str) -> list[str]:
@@ -118,6 +140,18 @@ class Run:
         print(f"{sum(self.has_passed(step, sources) for step in steps)} of {len(steps)} steps have passed on {sources}")
 
 
+def next_to_start(waiting: list[Step], running: list[Step]) -> Step | None:
+    for index, step in enumerate(waiting):
+        if step.fits_beside(running) and all(step.may_pass(earlier) for earlier in waiting[:index]):
+            return step
+    return None
+
+
+def say(*lines: str) -> None:
+    """Prints the lines in one piece, since other steps print too."""
+    print("".join(f"{line}\n" for line in lines), end="", flush=True)
+
+
 @contextlib.contextmanager
 def locked(file: Path) -> Iterator[bool]:
     """Yields whether this process has got the lock. The kernel releases it when the process ends."""
@@ -131,10 +165,10 @@ def locked(file: Path) -> Iterator[bool]:
         yield is_ours
 
 
-def main(checkout: Path, build: Step, steps: list[Step]) -> int:
+def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/long", subfolder: str = "") -> int:
     """Returns 0 if all chosen steps have passed on the present sources."""
     own_folder = checkout / ".ci" / "results"
-    parser = argparse.ArgumentParser(prog=".ci/long", description=__doc__)
+    parser = argparse.ArgumentParser(prog=program, description=__doc__)
     parser.add_argument(
         "names", nargs="*", metavar="NAME", help="a step, which runs even if it has passed, or a group such as 'sweeps'")
     parser.add_argument("--list", action="store_true", help="only print the table")
@@ -153,7 +187,7 @@ def main(checkout: Path, build: Step, steps: list[Step]) -> int:
     if options.results.is_file():
         parser.error(f"--results needs a folder, and {options.results} is a file")
     chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
-    run = Run(checkout, Journal(options.results.resolve()), build, options.seed)
+    run = Run(checkout, Journal(options.results.resolve() / subfolder), build, options.seed)
     if options.list:
         # A reader such as head may leave early.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)

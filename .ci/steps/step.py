@@ -5,6 +5,8 @@ import os
 import re
 import signal
 import subprocess
+import threading
+import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,6 +14,18 @@ from pathlib import Path
 from journal import FAILED, INTERRUPTED, PASSED, TIMED_OUT
 
 GRACE_S = 20
+POLL_S = 0.02
+
+# Tests with real processes mostly wait, so two cores have places for three steps.
+PLACES = 3
+# A step that runs Maven in the checkout may write the jars that any other step reads.
+ALONE = PLACES + 1
+# A step in the background takes no place, and gets the CPU time that the others leave.
+BACKGROUND = 0
+BACKGROUND_STEPS = 2
+
+# Linux may divide the CPU among sessions first, and each step has a session of its own.
+LOW_PRIORITY = ["sh", "-c", '{ echo 19 > /proc/self/autogroup; } 2> /dev/null; exec nice -n 19 "$@"', "sh"]
 
 # Surefire's last line for a module. Its lines for single classes go on with the time.
 TESTS_OF_MODULE = re.compile(r"Tests run: (\d+), Failures: \d+, Errors: \d+, Skipped: (\d+)$", re.MULTILINE)
@@ -26,23 +40,31 @@ class Step:
     """Whether the step fails if Maven runs no test, as after a class was renamed."""
     limit_s: float = 3600
     """Ends a step that hangs. Steps are planned for a quarter of this."""
+    places: int = ALONE
+    seed: int | None = None
+    """The seed of a step that gets no fresh one."""
 
-    def run(self, seed: int, checkout: Path, log: Path) -> tuple[str, str]:
-        """Runs the command to its end, or until Ctrl-C. Returns the result and a note."""
+    def fits_beside(self, running: list["Step"]) -> bool:
+        places = [step.places for step in (self, *running)]
+        return not running or (sum(places) <= PLACES and places.count(BACKGROUND) <= BACKGROUND_STEPS)
+
+    def may_pass(self, waiting: "Step") -> bool:
+        """The steps with places start in their order, and so do those in the background."""
+        return waiting.places != ALONE and (self.places == BACKGROUND) != (waiting.places == BACKGROUND)
+
+    def run(self, seed: int, checkout: Path, log: Path, stop: threading.Event) -> tuple[str, str]:
+        """Runs the command to its end, or until the stop. Returns the result and a note."""
         command = self.command(seed)
         with log.open("w") as output:
             print("$", *command, file=output, flush=True)
+            command = [*LOW_PRIORITY, *command] if self.places == BACKGROUND else command
             process = subprocess.Popen(
                 command, cwd=checkout, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
         try:
-            result = PASSED if process.wait(self.limit_s) == 0 else FAILED
-        except subprocess.TimeoutExpired:
-            return TIMED_OUT, ""
-        except KeyboardInterrupt:
-            return INTERRUPTED, ""
+            result = self.await_end(process, log, stop)
         finally:
             end_group(process)
-        if not self.counts_tests:
+        if not self.counts_tests or result in (TIMED_OUT, INTERRUPTED):
             return result, ""
         modules = TESTS_OF_MODULE.findall(log.read_text(errors="replace"))
         tests, skipped = (sum(int(module[column]) for module in modules) for column in (0, 1))
@@ -50,10 +72,23 @@ class Step:
             return FAILED, "no test has run"
         return result, f"tests: {tests}" + (f", skipped: {skipped}" if skipped else "")
 
+    def await_end(self, process: subprocess.Popen[bytes], log: Path, stop: threading.Event) -> str:
+        deadline_s = time.monotonic() + self.limit_s
+        while not stop.wait(POLL_S):
+            has_ended, status, usage = os.wait4(process.pid, os.WNOHANG)
+            if has_ended:
+                process.returncode = os.waitstatus_to_exitcode(status)
+                with log.open("a") as output:
+                    print(f"== {usage.ru_utime + usage.ru_stime:.0f} s of CPU time", file=output)
+                return PASSED if process.returncode == 0 else FAILED
+            if time.monotonic() > deadline_s:
+                return TIMED_OUT
+        return INTERRUPTED
+
 
 def end_group(process: subprocess.Popen[bytes]) -> None:
     """Ends the command and all that it has started. Its scripts first get time to clean up."""
-    with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired, KeyboardInterrupt):
+    with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
         os.killpg(process.pid, signal.SIGTERM)
         process.wait(GRACE_S)
     with contextlib.suppress(ProcessLookupError):

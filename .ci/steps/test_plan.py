@@ -1,35 +1,59 @@
-"""Tests that the steps leave out no class and no seed."""
+"""Tests that .ci/long has the test of each promise, and leaves out only what it says."""
 
-import subprocess
+import re
 import unittest
+from fnmatch import fnmatchcase
 
 import plan
+from junit import CHECKOUT, unlisted_skips
+from suite import Suite
 
-
-def options(prefix: str) -> dict[str, dict[str, str]]:
-    """Returns Maven's properties for the seed 100, by the name of the step."""
-    return {
-        step.name: dict(word[2:].partition("=")[::2] for word in step.command(100) if word.startswith("-D"))
-        for step in plan.steps()
-        if step.name.startswith(prefix)
-    }
+SUITE = Suite(CHECKOUT)
+STEPS = plan.steps()
+CHOSEN = {word for step in STEPS if not step.name.startswith("kafka/") for word in step.command(1)}
 
 
 class Plan(unittest.TestCase):
-    def test_a_step_excludes_only_nested_classes_and_those_of_earlier_steps(self) -> None:
-        covered = {"**/*$*"}
-        *named, last = options("tests/").values()
-        for step in [*named, last]:
-            self.assertLessEqual(set(step["surefire.excludes"].split(",")), covered)
-            covered |= set(step.get("surefire.includes", "").split(","))
-        self.assertNotIn("surefire.includes", last)
+    def test_each_promise_has_its_test(self) -> None:
+        names = re.findall(r"\w+Test\b(?:#\w+)?", (CHECKOUT / "docs/guarantees.md").read_text())
+        self.assertIn("KilledBrokersTest", names)
+        for name in names:
+            tests = [test for test in SUITE.tests if test.is_named(name)]
+            self.assertTrue(tests, f"{name} does not exist")
+            for test in tests:
+                self.assertTrue(f"{test.module}:{test.package}.{name}" in CHOSEN, f"no step has {name}")
+                excluded = [word for word in CHOSEN if f"{word}#".startswith(f"{test.module}:!{test.package}.{name}#")]
+                self.assertEqual(excluded, [])
 
-    def test_each_pattern_matches_a_class(self) -> None:
-        for pattern in plan.patterns(" ".join(plan.CLASSES.values())):
-            self.assertTrue(subprocess.check_output(["git", "ls-files", f":(glob){pattern}"], cwd=plan.CHECKOUT), pattern)
+    def test_each_long_or_seeded_test_has_a_step_unless_it_is_listed(self) -> None:
+        # This also finds a tag on a base class, which the plan would miss.
+        for one in SUITE.classes:
+            if one.simple_name not in plan.DEEP_ONLY and not one.module.startswith(plan.MATRIX_MODULES):
+                for tag, has_it in (("long", one.has_long_tests()), ("seeded", one.is_seeded())):
+                    self.assertEqual(f"{one.module}:{one.name}@{tag}" in CHOSEN, has_it, one.name)
 
-    def test_the_steps_of_a_sweep_run_each_seed_once(self) -> None:
-        for name, count in (("Cluster", 10_000), ("Controller", 5_000)):
-            ranges = [(int(step["ottla.seed"]), int(step["ottla.seeds"])) for step in options(f"sweeps/{name}/").values()]
-            seeds = [first + index for first, size in ranges for index in range(size)]
-            self.assertEqual(seeds, list(range(100, 100 + count)))
+    def test_the_matrix_has_each_class_of_its_modules(self) -> None:
+        lists = re.findall(r"(?m)^(?:clients|applications)\+?='(.*)'", (CHECKOUT / "compat-tests/run").read_text())
+        patterns = [f"{pattern}.java".replace("**/", "*") for pattern in ",".join(lists).split(",")]
+        for test in SUITE.tests:
+            if test.module.startswith(plan.MATRIX_MODULES):
+                self.assertTrue(any(fnmatchcase(test.path, pattern) for pattern in patterns), test.path)
+
+    def test_each_name_in_the_plan_exists(self) -> None:
+        for name in (*plan.DEEP_ONLY, *plan.LARGER_HERE):
+            self.assertEqual(sum(test.is_named(name) for test in SUITE.tests), 1, name)
+        for name in plan.RARE_CASES:
+            self.assertTrue(any(word.endswith(f".{name}") for word in CHOSEN), name)
+        for pattern in " ".join(group.patterns for group in plan.GROUPS).split():
+            self.assertTrue(any(test.matches(pattern) for test in SUITE.tests), pattern)
+        self.assertLessEqual(plan.SEEDS.keys(), SUITE.simulations().keys())
+        self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
+
+    def test_tests_that_can_run_on_kafka_are_found(self) -> None:
+        due = {test.simple_name for test in SUITE.due_on_kafka("no-such-release")}
+        self.assertLessEqual({"FencingTest", "KillTest"}, due)
+        self.assertNotIn("AccidentsTest", due)
+
+    def test_only_listed_skips_are_allowed(self) -> None:
+        output = ["== skipped io.ottla.s3.S3StoreTest#any why", "== skipped a.BTest#c why", "== passed a.BTest#d 1 s"]
+        self.assertEqual(unlisted_skips(output), ["a.BTest#c"])

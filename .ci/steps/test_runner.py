@@ -9,6 +9,9 @@ import time
 import unittest
 from pathlib import Path
 
+from runner import next_to_start
+from step import ALONE, BACKGROUND, Step
+
 # A stand-in notes its name and seed in "ran". It then runs the script of its name, if a test has written one.
 STAND_INS = """
 import sys
@@ -23,6 +26,8 @@ def step(name, **more):
 steps = [step("one/a"), step("one/b"), step("two/c")]
 if Path("../special").exists():
     steps = [step("counted/e", counts_tests=True), step("limited/f", limit_s=0.1)]
+if Path("../lanes").exists():
+    steps = [step("g", places=2), step("h", places=1), step("i", places=1), step("j", places=0, seed=5), step("k")]
 sys.exit(main(Path.cwd(), step("build"), steps))
 """
 
@@ -177,3 +182,30 @@ class Runner(unittest.TestCase):
         self.script("counted/e", "echo Tests run: 3, Failures: 0, Errors: 0, Skipped: 2")
         self.assertEqual(self.long("counted")[0], 0)
         self.assertRegex(self.output, "counted/e +passed .* tests: 3, skipped: 2")
+
+    def test_steps_run_side_by_side_and_the_background_has_low_priority(self) -> None:
+        (self.folder / "lanes").touch()
+        self.script("g", "timeout 120 sh -c 'until [ -e ../i.done -a -e ../j.done ]; do sleep 0.02; done' && touch ../g.done")
+        self.script("i", "touch ../i.done")
+        self.script("j", "nice > ../j.done")
+        self.script("k", "test -e ../g.done")
+        self.assertEqual(self.long()[0], 0)
+        self.assertEqual((self.folder / "j.done").read_text(), "19\n")
+        self.assertEqual(self.seeds["j"], "5")
+        self.long("j", "--seed", "7")
+        self.assertEqual(self.seeds, {"j": "7"})
+
+    def test_a_step_waits_for_its_places_and_its_turn(self) -> None:
+        def steps(places: list[int]) -> list[Step]:
+            return [Step("", lambda _: [], places=count) for count in places]
+
+        for running, waiting, expected in (
+            ([1, 1], [1], 1),
+            ([2, 1], [1], None),
+            ([1, 1], [2, 1, BACKGROUND], BACKGROUND),
+            ([BACKGROUND, BACKGROUND], [BACKGROUND, 1], 1),
+            ([BACKGROUND], [ALONE, 1, BACKGROUND], None),
+            ([ALONE], [BACKGROUND, 1], None),
+        ):
+            step = next_to_start(steps(waiting), steps(running))
+            self.assertEqual(step.places if step else None, expected, (running, waiting))

@@ -1,0 +1,70 @@
+"""Runs tests of the built modules without Maven, so that steps start at once and can run side by side.
+
+    junit.py [OPTION_OF_JAVA | MODULE:CHOICE]...
+
+ChosenTests.java describes the choices. As in a build, a skipped test must be listed in allowed-skips.txt.
+"""
+
+import subprocess
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+ALLOWED_SKIPS = "compat-tests/report/allowed-skips.txt"
+
+# The build writes this file in each module.
+CLASS_PATH = "target/test-classpath"
+
+OPTIONS = ["-ea", "-Xmx2g", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", f"-Dottla.root={CHECKOUT}"]
+
+
+def libraries(module: str) -> list[str]:
+    return (CHECKOUT / module / CLASS_PATH).read_text().strip().split(":")
+
+
+def class_path(module: str) -> str:
+    own = [str(CHECKOUT / module / "target" / folder) for folder in ("test-classes", "classes")]
+    launcher = [jar for jar in libraries("compat-tests") if Path(jar).name.startswith(("junit-platform-launcher", "ottla-testkit"))]
+    return ":".join(dict.fromkeys([*own, *libraries(module), *launcher]))
+
+
+def unlisted_skips(output: Iterable[str]) -> list[str]:
+    allowed = {line.partition(":")[0] for line in (CHECKOUT / ALLOWED_SKIPS).read_text().splitlines()}
+    skipped = [line.split()[2] for line in output if line.startswith("== skipped ")]
+    return [test for test in skipped if not {test, test.partition("#")[0]} & allowed]
+
+
+def printed(lines: Iterable[str]) -> Iterable[str]:
+    for line in lines:
+        print(line, end="", flush=True)
+        yield line
+
+
+def passes(java: list[str], module: str, choices: list[str]) -> bool:
+    command = [*java, "-cp", class_path(module), "io.ottla.testkit.ChosenTests", *choices]
+    with subprocess.Popen(command, cwd=CHECKOUT / module, stdout=subprocess.PIPE, text=True, errors="replace") as process:
+        unlisted = unlisted_skips(printed(process.stdout or ()))
+    for test in unlisted:
+        print(f"error: {test} was skipped, and {ALLOWED_SKIPS} does not list it", flush=True)
+    return process.returncode == 0 and not unlisted
+
+
+def main(arguments: list[str]) -> int:
+    home = subprocess.check_output(["sh", "-c", '. bin/launcher/java; printf %s "$best_home"'], cwd=CHECKOUT, text=True)
+    java = [f"{home}/bin/java", *OPTIONS]
+    modules: dict[str, list[str]] = {}
+    for argument in arguments:
+        if argument.startswith("-"):
+            java.append(argument)
+        else:
+            module, choice = argument.split(":")
+            modules.setdefault(module, []).append(choice)
+    failed = [module for module, choices in modules.items() if not passes(java, module, choices)]
+    for module in failed:
+        print(f"error: tests of {module} have failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,102 @@
+"""What the sources say about the tests: their classes, the promises that name them, and their changes."""
+
+import re
+import subprocess
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+TEST_SOURCES = "/src/test/java/"
+
+
+@dataclass(frozen=True)
+class JavaClass:
+    module: str
+    name: str
+    text: str = field(compare=False, repr=False)
+
+    @property
+    def package(self) -> str:
+        return self.name.rpartition(".")[0]
+
+    @property
+    def simple_name(self) -> str:
+        return self.name.rpartition(".")[2]
+
+    @property
+    def path(self) -> str:
+        return f"{self.module}{TEST_SOURCES}{self.name.replace('.', '/')}.java"
+
+    def is_test(self) -> bool:
+        return self.name.endswith("Test") and f"abstract class {self.simple_name}" not in self.text
+
+    def has_long_tests(self) -> bool:
+        return '@Tag("long")' in self.text
+
+    def is_seeded(self) -> bool:
+        return "@Seeded(" in self.text
+
+    def is_named(self, test: str) -> bool:
+        """Whether a name such as 'KillTest' or 'KillTest#method' fits this class."""
+        name, _, method = test.partition("#")
+        return name == self.simple_name and (not method or f" {method}(" in self.text)
+
+    def matches(self, patterns: str) -> bool:
+        """Takes ends of full names without 'Test', such as 'cluster.Mixed* tier.*'."""
+        return any(fnmatchcase(self.name, f"*.{pattern}Test") for pattern in patterns.split())
+
+
+class Suite:
+    def __init__(self, checkout: Path) -> None:
+        self.checkout = checkout
+        self.classes = []
+        for path in sorted(self.git("ls-files", "--cached", "--others", "--exclude-standard", f"*{TEST_SOURCES}*.java")):
+            if (checkout / path).exists():
+                module, name = path.removesuffix(".java").split(TEST_SOURCES)
+                self.classes.append(JavaClass(module, name.replace("/", "."), (checkout / path).read_text()))
+        self.tests = [one for one in self.classes if one.is_test()]
+
+    def git(self, *arguments: str) -> list[str]:
+        return subprocess.run(["git", *arguments], cwd=self.checkout, check=True, capture_output=True, text=True).stdout.splitlines()
+
+    def promised(self) -> list[str]:
+        """Returns the classes and methods that the page of guarantees names."""
+        return sorted(set(re.findall(r"`(\w+Test(?:#\w+)?)`", (self.checkout / "docs/guarantees.md").read_text())))
+
+    def simulations(self) -> dict[str, JavaClass]:
+        found = (test for test in self.tests if test.is_seeded() and test.matches("*Simulation"))
+        return {test.simple_name.removesuffix("SimulationTest"): test for test in found}
+
+    def untried_on_kafka(self, release: str, *paths: str) -> set[str]:
+        """Returns the files that differ from a release's. These are all if it had another Kafka, or if the clone lacks it."""
+        new = self.git("ls-files", "--others", "--exclude-standard", "--", *paths)
+        try:
+            if not self.git("diff", "--name-only", "-G<kafka[.]version>", release, "--", "pom.xml"):
+                return {*new, *self.git("diff", "--name-only", release, "--", *paths)}
+        except subprocess.CalledProcessError:
+            pass
+        return {*new, *self.git("ls-files", "--", *paths)}
+
+    def users_of(self, module: str, paths: set[str]) -> set[JavaClass]:
+        """Returns the module's classes in these files, and those that use them, also by way of others."""
+        words = {one: set(re.findall(r"\w+", without_comments(one.text))) for one in self.classes if one.module == module}
+        found: set[JavaClass] = set()
+        added = {one for one in words if one.path in paths}
+        while added:
+            found |= added
+            added = {
+                user for user in words.keys() - found for used in added
+                if used.simple_name in words[user] and (used.package == user.package or used.name in user.text)
+            }
+        return found
+
+    def due_on_kafka(self, release: str) -> list[JavaClass]:
+        """Returns the tests that can run on Kafka, and that the release has not run there in their present form."""
+        selector = {one.path for one in self.classes if one.simple_name == "SelectedTargets"}
+        changed = self.untried_on_kafka(release, "compat-tests/src/test")
+        due = self.users_of("compat-tests", selector) & self.users_of("compat-tests", changed)
+        return [test for test in self.tests if test in due]
+
+
+def without_comments(java: str) -> str:
+    return re.sub(r"(?m)^ *(/\*|\*|//).*", "", java)
