@@ -20,30 +20,38 @@ import java.util.regex.Pattern;
  * run at a time. The lock ends with the process. This is no shell script, because scripts lack such locks on some
  * systems.
  *
- * <p>The arguments are the checkout, the distribution's folder in it, and Maven's command line. The exit code is 0
- * after a build, 1 after a failure, and {@value #BUILT_BY_ANOTHER} if another process was building and has ended.
+ * <p>The arguments are the checkout, the distribution's folder in it, the part to build, the last build that the script
+ * has seen, and Maven's command line. {@code launcher/build} describes the parts and their stamps. The exit code is 0
+ * after a build, 1 after a failure, and {@value #BUILT_BY_ANOTHER} if another process has built since the script looked.
  */
 final class Build {
     private static final int BUILT_BY_ANOTHER = 3;
+    private static final String ALL = "all";
+    private static final List<String> PARTS = List.of("lib", "s3", "schemas", "demo", "tools");
 
     /** Matches lines such as "[INFO] Building Ottla :: wire 1.0.0 [4/8]". */
-    private static final Pattern MODULE = Pattern.compile("\\[INFO] Building Ottla :: (\\S+).*\\[(\\d+)/(\\d+)]");
+    private static final Pattern MODULE = Pattern.compile("\\[INFO] Building Ottla :: (.+) \\d\\S* +\\[(\\d+)/(\\d+)]");
 
     private static final String ERROR = "[ERROR] ";
 
     private final Path checkout;
     private final Path distribution;
+    private final Path stamps;
+    private final String part;
+    private final String lastSeen;
     private final List<String> maven;
 
-    private Build(Path checkout, Path distribution, List<String> maven) {
-        this.checkout = checkout;
-        this.distribution = distribution;
-        this.maven = maven;
+    private Build(List<String> arguments) {
+        this.checkout = Path.of(arguments.get(0));
+        this.distribution = Path.of(arguments.get(1));
+        this.stamps = distribution.resolveSibling("ottla-stamps");
+        this.part = arguments.get(2);
+        this.lastSeen = arguments.get(3);
+        this.maven = arguments.subList(4, arguments.size());
     }
 
-    public static void main(String[] args) throws IOException, InterruptedException {
-        List<String> maven = List.of(args).subList(2, args.length);
-        System.exit(new Build(Path.of(args[0]), Path.of(args[1]), maven).outcome());
+    public static void main(String[] args) throws InterruptedException {
+        System.exit(new Build(List.of(args)).outcome());
     }
 
     private int outcome() throws InterruptedException {
@@ -62,23 +70,48 @@ final class Build {
 
     private int buildAlone() throws IOException, InterruptedException {
         Files.createDirectories(distribution);
+        Files.createDirectories(stamps);
         Path lock = distribution.resolveSibling("ottla.lock");
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             FileLock free = channel.tryLock();
             if (free == null) {
                 say("another 'ottla' is building in this checkout; waiting for it…");
                 channel.lock();
+            }
+            // A needless build would empty a folder from which the other process is just starting.
+            Path last = stamps.resolve("last");
+            if (Files.exists(last) && !Files.readString(last).strip().equals(lastSeen)) {
                 return BUILT_BY_ANOTHER;
             }
-            return runMaven();
+            int outcome = runMaven();
+            Files.writeString(last, Instant.now().toString());
+            return outcome;
         }
     }
 
+    private Path stampOf(String name) {
+        return name.equals(ALL) ? distribution.resolve("built") : stamps.resolve(name);
+    }
+
+    private void stamp(String name, FileTime time) throws IOException {
+        Files.setLastModifiedTime(Files.writeString(stampOf(name), ""), time);
+    }
+
+    /** Removes the stamps of the folders that Maven will empty. The other parts stay as up to date as they are. */
+    private void removeStamps() throws IOException {
+        for (String each : PARTS) {
+            if (part.equals(ALL) || part.equals(each)) {
+                Files.deleteIfExists(stampOf(each));
+            } else if (Files.exists(stampOf(ALL))) {
+                stamp(each, Files.getLastModifiedTime(stampOf(ALL)));
+            }
+        }
+        Files.deleteIfExists(stampOf(ALL));
+    }
+
     private int runMaven() throws IOException, InterruptedException {
-        Path built = distribution.resolve("built");
-        Files.deleteIfExists(built);
-        // bin/ottla builds again if a source is newer than the file "built". So this file gets the time at which the
-        // build began. A source that changes during the build is newer than that.
+        removeStamps();
+        // The stamp gets the time at which the build began. A source that changes during the build is newer than that.
         FileTime begun = FileTime.from(Instant.now());
         Process process = new ProcessBuilder(maven)
                 .directory(checkout.toFile())
@@ -87,8 +120,7 @@ final class Build {
         Path log = distribution.resolveSibling("ottla-build.log");
         List<String> errors = follow(process, log);
         if (process.waitFor() == 0) {
-            Files.createFile(built);
-            Files.setLastModifiedTime(built, begun);
+            stamp(part, begun);
             return 0;
         }
         say("the build failed: " + (errors.isEmpty() ? "Maven gave no reason" : errors.get(0)) + " (whole output: "
