@@ -34,6 +34,10 @@ record Invocation(String tool, List<String> options, String input) {
     private static final Pattern LOGGED =
             Pattern.compile("(WARN|ERROR|\\d{4}-\\d\\d-\\d\\d |\\s+at |\\s+\\.\\.\\. |Caused by: | \\(org).*|\\s*");
 
+    /** The exception of a wrong option or setting. Ottla prints its message after "ottla: ", without the stack trace. */
+    private static final Pattern MISTAKE = Pattern.compile("(?m)^(\\S+ \\S+ ERROR )?"
+            + "(joptsimple\\.\\w+Exception|org\\.apache\\.kafka\\.common\\.config\\.ConfigException): ");
+
     /** Ids that are different for each broker. */
     private static final Pattern ID =
             Pattern.compile("(?<![\\w-])([\\w-]{22}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?![\\w-])");
@@ -74,7 +78,9 @@ record Invocation(String tool, List<String> options, String input) {
 
     Seen byKafka(String server, Path folder) throws IOException {
         String mainClass = "org.apache.kafka.tools." + CLASSES.get(tool);
-        return seen(ReferenceTool.run(mainClass, arguments(server), inputFile(folder)), server);
+        ToolResult result = ReferenceTool.run(mainClass, arguments(server), inputFile(folder));
+        String errors = MISTAKE.matcher(result.errors()).replaceAll("ottla: ");
+        return new Seen(result.exitCode(), alike(result.text(), server), alike(errors, server));
     }
 
     /**
