@@ -39,6 +39,9 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     /** The timeout of commands for which a client may wait. Clients themselves time out after 30 s by default. */
     private static final int AWAITED_MS = 15_000;
 
+    /** A partition has no leader until its logs are reported. A lost report is repeated within an election's shortest wait. */
+    private static final int REPORT_MS = 5_000;
+
     private final Controller own;
     private final PeerCalls peers;
 
@@ -113,7 +116,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
 
     @Override
     public void reportLogs(ReportLogs command, CommandReply<ReportLogs.Done> reply) {
-        begin(command, timeoutMs -> LogReportMessages.call(command, timeoutMs), reply, AWAITED_MS);
+        begin(command, timeoutMs -> LogReportMessages.call(command, timeoutMs), reply, REPORT_MS);
     }
 
     @Override
