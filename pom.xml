@@ -38,6 +38,7 @@
     <module>broker/library</module>
     <module>broker/program</module>
     <module>broker/simulation</module>
+    <module>broker/architecture</module>
     <module>broker</module>
     <module>junit/ottla-junit</module>
     <module>junit/ottla-junit-spring</module>

@@ -82,11 +82,6 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- BoringSSL's native code. The distribution gets it unpacked, and this scope keeps the jars out of lib. -->
     <dependency>
       <groupId>io.netty</groupId>

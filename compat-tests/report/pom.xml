@@ -46,6 +46,19 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-architecture</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.example</groupId>
       <artifactId>orders-with-oldest-versions</artifactId>
       <version>${project.version}</version>

@@ -18,7 +18,7 @@ class SeedsTest {
     @Test
     void theFullTierGoesOnAfterTheQuickOne() {
         List<Long> run = seeds(Tier.QUICK, Map.of());
-        assertThat(run).containsExactly(1L, 2L, 3L);
+        assertThat(run).containsExactly(1L);
 
         run.addAll(seeds(Tier.FULL, Map.of()));
         assertThat(run).isEqualTo(seeds(Tier.LONG, Map.of()).subList(0, 20));
@@ -27,7 +27,7 @@ class SeedsTest {
     @Test
     void theFullTierLeavesSeedsToTheLongOneOnlyIfThereAreMany() {
         assertThat(Seeds.of(12, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 11, true));
-        assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(16, 15, false));
+        assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(4, 27, false));
         assertThat(Seeds.of(300, Tier.LONG, new Properties())).isEqualTo(new Seeds(1, 300, true));
     }
 

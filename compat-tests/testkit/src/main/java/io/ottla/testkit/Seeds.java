@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The seeds for one run of a {@link Seeded} test. The quick tier has the first twentieth of them. The full tier goes on to
+ * The seeds for one run of a {@link Seeded} test. The quick tier has the first hundredth of them. The full tier goes on to
  * a tenth, or to the 20th seed if that is later. The long tier has all.
  *
  * <p>{@code -Dottla.seed} sets the first seed, and {@code -Dottla.seeds} their number.
@@ -13,7 +13,7 @@ import java.util.Properties;
  * @param areMany true if the test may expect that even its rare cases occur
  */
 public record Seeds(long first, long count, boolean areMany) {
-    private static final int QUICK_SHARE = 20;
+    private static final int QUICK_SHARE = 100;
     private static final int FULL_SHARE = 10;
     private static final int FULL_SEEDS_MIN = 20;
 

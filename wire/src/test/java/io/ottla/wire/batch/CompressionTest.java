@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -62,6 +63,7 @@ class CompressionTest {
 
     /** Kafka passes the text to the zstd library in other pieces, so the compressed sizes may differ slightly. */
     @Test
+    @Tag("full")
     void zstdLevelsGiveKafkasSizes() {
         int fast = packed(Compression.ZSTD, -50).remaining();
         int thorough = packed(Compression.ZSTD, 22).remaining();

@@ -7,6 +7,7 @@ import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
  * partition has stopped, the client must find the new leader.
  */
 @Timeout(300)
+@Tag("full")
 class RehearsalClientTest {
     private static int useLeader(Ottla any) throws IOException {
         Endpoint endpoint = any.endpoints().getFirst();

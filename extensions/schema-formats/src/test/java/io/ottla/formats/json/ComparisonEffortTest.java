@@ -11,11 +11,13 @@ import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.TooLargeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large schemas are compared in few steps. In each, a value of the type LEAF widens. */
+@Tag("full")
 class ComparisonEffortTest {
     @ParameterizedTest
     @ValueSource(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.schemas.TestRegistry;
 import io.ottla.schemas.format.Limits;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ class AddressesTest {
     }
 
     @Test
+    @Tag("full")
     void aListPastItsLimitHasToBeAskedForInParts() {
         for (int i = 0; i <= Limits.JSON_LENGTH_MAX / Limits.TEXT_LENGTH_MAX; i++) {
             registry.register("s" + i, "a".repeat(Limits.TEXT_LENGTH_MAX));

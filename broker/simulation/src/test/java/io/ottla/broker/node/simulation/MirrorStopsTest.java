@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a mirror whose source moves on without it. */
+@Tag("full")
 class MirrorStopsTest {
     private static final String LAST_WORDS = "Delete the topic to copy it anew";
 

@@ -56,21 +56,6 @@ class ArrowsTest {
             "logs.HousekeepingIntervals", "data.logs",
             "sasl.OwnLogins", "security.sasl");
 
-    @ParameterizedTest
-    @CsvSource({
-        "wire, storage",
-        "wire, controller",
-        "wire, broker",
-        "storage, controller",
-        "storage, schemas",
-        "storage, broker",
-        "schemas, broker",
-        "controller, broker"
-    })
-    void lowerModulesDoNotUseHigherOnes(String lower, String upper) {
-        check("io.ottla." + lower + "..", "io.ottla." + upper + "..");
-    }
-
     @Test
     void aGroupUsesOnlyTheGroupsBelowIt() {
         classes()
@@ -143,17 +128,6 @@ class ArrowsTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(library);
-        rule.check(ProductionClasses.ALL);
-    }
-
-    private static void check(String lower, String upper) {
-        ArchRule rule = noClasses()
-                .that()
-                .resideInAPackage(lower)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(upper)
-                .allowEmptyShould(false);
         rule.check(ProductionClasses.ALL);
     }
 }
