@@ -35,9 +35,10 @@ RARE_CASES = [
     "StreamsMembershipTest", "UnfinishedCopyTest",
 ]
 
-# Long tests that only .ci/deep runs, each with the test here that it comes closest to.
+# Long tests that only .ci/deep runs, each with the test that it comes closest to.
 DEEP_ONLY = {
     "ExactlyOnceKillTest#eachOfAHundredThousandRecordsArrivesOnce": "eachRecordArrivesOnce",
+    "FuzzTest": "its first seeds in .ci/run",
     "LeaderPauseTest": "KilledBrokersTest",
     "MoveTest#aClusterWithTlsScramAndAclsMovesAndGoesBack": "SecurityHandoverTest",
     "MoveTest#aPlainClusterMovesAndGoesBack": "allNodesMoveAndOneGoesBack",
@@ -135,12 +136,13 @@ def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str
 def tests(suite: Suite) -> Iterator[Step]:
     named = [*suite.promised(), *LARGER_HERE, *RARE_CASES]
     left = {test: choices(test, named) for test in suite.tests}
-    for name, test in suite.simulations().items():
-        count = [f"-Dottla.seeds={SEEDS[name]}"] if name in SEEDS else []
-        yield in_virtual_time(f"sweeps/{name}", [*count, *left.pop(test)], FIRST_SEED)
+    swept = {name: left.pop(test) for name, test in suite.simulations().items()}
     models = [test for test in left if test.is_seeded() and not test.matches("node.simulation.* ottla.compat.*")]
     yield in_virtual_time("tests/models", [choice for test in models for choice in left.pop(test)], FIRST_SEED)
     yield from grouped("tests", left)
+    for name in sorted(swept, key=lambda name: -SEEDS.get(name, 0)):
+        count = [f"-Dottla.seeds={SEEDS[name]}"] if name in SEEDS else []
+        yield in_virtual_time(f"sweeps/{name}", [*count, *swept[name]], FIRST_SEED)
 
 
 def on_kafka(suite: Suite) -> Iterator[Step]:

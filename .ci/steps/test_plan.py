@@ -41,7 +41,7 @@ class Plan(unittest.TestCase):
 
     def test_each_name_in_the_plan_exists(self) -> None:
         for name in (*plan.DEEP_ONLY, *plan.LARGER_HERE):
-            self.assertEqual(sum(test.is_named(name) for test in SUITE.tests), 1, name)
+            self.assertTrue(any(test.is_named(name) for test in SUITE.tests), name)
         for name in plan.RARE_CASES:
             self.assertTrue(any(word.endswith(f".{name}") for word in CHOSEN), name)
         for pattern in " ".join(group.patterns for group in plan.GROUPS).split():
