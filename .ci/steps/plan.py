@@ -152,8 +152,9 @@ def on_kafka(suite: Suite) -> Iterator[Step]:
 
 
 def matrix(suite: Suite, part: str) -> Step:
-    # Kafka has no schema registry.
-    untried = suite.untried_on_kafka(FORMER_RELEASE, f"compat-tests/{part}", ":!*.md", ":(exclude,icase)*schema*")
+    # Kafka has no schema registry. The top POM changes with the layout of our own modules.
+    unrelated = [":!*.md", ":(exclude,icase)*schema*", f":!compat-tests/{part}/pom.xml"]
+    untried = suite.untried_on_kafka(FORMER_RELEASE, f"compat-tests/{part}", *unrelated)
     return script(f"matrix/{part}", "compat-tests/run", "--part", part, "--target", "both" if untried else "ottla")
 
 

@@ -30,6 +30,7 @@ record JavaClient(ClientVersion version, ClientLoader loader) {
     static List<JavaClient> all() {
         Path folder = Installation.root().resolve("compat-tests/clients/versions/target");
         return listed(folder).stream()
+                .filter(Files::isDirectory)
                 .filter(JavaClient::isChosen)
                 .map(path -> of(path, ClientVersion.of(path.getFileName().toString())))
                 .sorted(Comparator.comparing(JavaClient::version))
