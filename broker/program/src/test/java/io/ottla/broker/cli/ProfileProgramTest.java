@@ -116,6 +116,16 @@ class ProfileProgramTest {
     }
 
     @Test
+    void aReplacedProfileKeepsItsPlace() throws IOException {
+        String text = "# mine\n[a]\nbootstrap-server=a:1\n\n[b]\nbootstrap-server = b:1\n[c]\nbootstrap-server=c:1\n";
+        Files.writeString(file, text);
+
+        run("add", "b", "--bootstrap-server", "b:2");
+
+        assertThat(file).hasContent(text.replace("b:1", "b:2"));
+    }
+
+    @Test
     void aFileWithAWrongLineIsNotOverwritten() throws IOException {
         Files.writeString(file, "[a]\npassword=hush\n");
 
