@@ -35,17 +35,17 @@ final class SynonymsSource {
             private GeneratedSynonyms() {}
 
             static Map<String, List<Synonym>> topic() {
-                return Map.ofEntries(
+                return Map.<String, List<Synonym>>ofEntries(
         %s);
             }
 
             static Map<String, String> group() {
-                return Map.ofEntries(
+                return Map.<String, String>ofEntries(
         %s);
             }
 
             static Map<String, List<String>> broker() {
-                return Map.ofEntries(
+                return Map.<String, List<String>>ofEntries(
         %s);
             }
 

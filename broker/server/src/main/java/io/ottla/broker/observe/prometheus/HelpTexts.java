@@ -12,7 +12,8 @@ final class HelpTexts {
     /** For example, {@code controller_connections} are the {@code connections} of the controller listener. */
     private static final String OF_CONTROLLERS = "controller_";
 
-    private static final Map<String, String> BY_NAME = Map.ofEntries(
+    // The compiler would need seconds to infer the types of so many entries.
+    private static final Map<String, String> BY_NAME = Map.<String, String>ofEntries(
             entry("requests_total", "Requests that were read"),
             entry("request_bytes_total", "Bytes of the requests that were read"),
             entry("request_errors_total", "Errors in answers, counted for each partition or topic"),

@@ -7,6 +7,7 @@ import io.ottla.wire.codegen.spec.StructSpec;
 import io.ottla.wire.codegen.spec.Versions;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /**
@@ -105,7 +106,9 @@ public final class MessageEmitter {
         StringBuilder imports = new StringBuilder();
         for (String name : IMPORTS) {
             String simple = name.substring(name.lastIndexOf('.') + 1);
-            if (text.matches("(?s).*[^A-Za-z.\"]" + simple + "[^A-Za-z=].*")) {
+            // A pattern that begins with plain text is found much faster.
+            Pattern use = Pattern.compile(simple + "(?<=[^A-Za-z.\"]" + simple + ")[^A-Za-z=]");
+            if (use.matcher(text).find()) {
                 imports.append("import ").append(name).append(";\n");
             }
         }
