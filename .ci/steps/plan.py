@@ -31,8 +31,8 @@ LARGER_HERE = ["CutLinksTest", "MixedTest", "ReleaseUpgradeTest"]
 # The cases that deep sweeps and the long soak have found. The shorter runs here would seldom meet them again.
 RARE_CASES = [
     "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "InSyncReplicasTest", "InterruptedSnapshotTest",
-    "LateLeadTest", "RegexSubscriptionsTest", "RemovedLogTest", "ReturningReplicaTest", "SlowRollTest",
-    "StreamsMembershipTest", "UnfinishedCopyTest",
+    "LateLeadTest", "LostReportTest", "RegexSubscriptionsTest", "RemovedLogTest", "ReturningReplicaTest",
+    "SlowRollTest", "StreamsMembershipTest", "UnfinishedCopyTest",
 ]
 
 # Long tests that only .ci/deep runs, each with the test that it comes closest to.

@@ -105,6 +105,9 @@ final class SimulatedConnections implements PeerCalls {
                     () -> back(this::broken));
             Optional<SimulatedListener> connected = port.accepting();
             network.later(call.timeoutMs(), () -> end(new Outcome.TimedOut<>()));
+            if (network.swallows(call.api())) {
+                return;
+            }
             Runnable arrival = () -> port.connect(listener -> {
                 if (listener.isEmpty()) {
                     back(() -> end(new Outcome.Refused<>(CLOSED_PORT)));

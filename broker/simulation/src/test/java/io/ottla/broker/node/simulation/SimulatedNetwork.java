@@ -1,6 +1,8 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.wire.api.ApiKey;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,8 @@ final class SimulatedNetwork {
     private final List<Runnable> whenMended = new ArrayList<>();
 
     private boolean isLossy;
+
+    private final Set<ApiKey> toSwallow = EnumSet.noneOf(ApiKey.class);
 
     private record Link(int from, int to) {}
 
@@ -96,6 +100,19 @@ final class SimulatedNetwork {
     /** Drops one node's requests to a port, as a firewall does. Calls in the other direction still get their answers. */
     void block(int from, int port) {
         blocks.add(new Link(from, port));
+    }
+
+    /** Loses the next request of an API. Its connection does not break, so only a timeout ends the call. */
+    void swallowNext(ApiKey api) {
+        toSwallow.add(api);
+    }
+
+    boolean isAboutToSwallow(ApiKey api) {
+        return toSwallow.contains(api);
+    }
+
+    boolean swallows(ApiKey api) {
+        return toSwallow.remove(api);
     }
 
     /** Drops the larger messages from one address to another, as a wrong MTU does. */
