@@ -209,14 +209,30 @@ public final class LogCuts {
      * become files of diverged records. Call it when the replica is back in sync.
      */
     public boolean endRepair(long nowMs) {
-        // The first file goes last, or a crash in between would look like an interrupted cut.
-        List<CutFile> ofRepairs = files().stream()
+        List<CutFile> ofRepairs = repairFiles();
+        boolean isComplete =
+                gaps().unfinishedSource().isEmpty() && ofRepairs.stream().allMatch(this::hasCommittedRecordsOf);
+        ofRepairs.forEach(isComplete ? file -> delete(file, nowMs) : this::keepAsDiverged);
+        return isComplete;
+    }
+
+    /**
+     * Ends an unfinished copy that was elected. The files of repairs become files of diverged records, since they may
+     * have the only values of keys that the copy has skipped. A damaged log still awaits its repair.
+     */
+    public void giveUpCopy() {
+        if (!log.health.isDamaged()) {
+            repairFiles().forEach(this::keepAsDiverged);
+        }
+        gaps().forget();
+    }
+
+    /** The first file comes last, or a crash between two of them would look like an interrupted cut. */
+    private List<CutFile> repairFiles() {
+        return files().stream()
                 .filter(LogCuts::isOfRepair)
                 .sorted(Comparator.comparingLong(CutFile::firstOffset).reversed())
                 .toList();
-        boolean isComplete = ofRepairs.stream().allMatch(this::hasCommittedRecordsOf);
-        ofRepairs.forEach(isComplete ? file -> delete(file, nowMs) : this::keepAsDiverged);
-        return isComplete;
     }
 
     /** Two logs that have the same leader epoch at an offset are equal up to that offset. */

@@ -88,10 +88,11 @@ public final class ShardFollower implements PartitionWatcher {
         }
         LOG.warn(
                 "{} leads with an unfinished copy of a compacted log. It lacks the keys whose latest records came from"
-                        + " offset {} on, and other replicas may still have older values of them",
+                        + " offset {} on, and other replicas may still have older values of them."
+                        + " Save their folders of this partition now, since a repair or a move deletes those values",
                 partition,
                 partition.log().logEndOffset());
-        table.failures().guarded(partition, turn, partition.log().cuts().gaps()::forget);
+        table.failures().guarded(partition, turn, partition.log().cuts()::giveUpCopy);
     }
 
     private LeaderFetcher newFetcher(int leader) {

@@ -3,6 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.cut.LogCuts;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Optional;
 
@@ -17,6 +18,9 @@ final class RepairEnd {
 
     private boolean isCopying;
 
+    /** The log forgets this at its election. */
+    private boolean wasElectedUnfinished;
+
     RepairEnd(Partition partition, PartitionFailures failures, RepairNews news) {
         this.failures = failures;
         this.partition = partition;
@@ -26,6 +30,13 @@ final class RepairEnd {
 
     void beforeCut() {
         isCopying = true;
+    }
+
+    /** Called at each change of the partition's leadership. */
+    void led() {
+        wasElectedUnfinished |= isCopying
+                && partition.leadership().leads()
+                && partition.log().cuts().gaps().unfinishedSource().isPresent();
     }
 
     /** Called while the replica is in sync. */
@@ -38,9 +49,18 @@ final class RepairEnd {
         failures.guarded(
                         partition,
                         turn,
-                        () -> Optional.of(log.cuts().endRepair(turn.nowMs())),
+                        () -> Optional.of(endRepair(log.cuts(), turn.nowMs())),
                         Optional::<Boolean>empty)
                 .ifPresent(isComplete -> ended(isComplete, turn));
+    }
+
+    private boolean endRepair(LogCuts cuts, long nowMs) {
+        if (!wasElectedUnfinished) {
+            return cuts.endRepair(nowMs);
+        }
+        cuts.giveUpCopy();
+        wasElectedUnfinished = false;
+        return false;
     }
 
     private void ended(boolean isComplete, ShardTurn turn) {

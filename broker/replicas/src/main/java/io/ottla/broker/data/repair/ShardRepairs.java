@@ -78,7 +78,7 @@ final class ShardRepairs implements PartitionWatcher {
     public void led(Partition partition, ShardTurn turn) {
         partition.onNoRoom(onNoRoom);
         if (partition.log().health().isDamaged() || partition.log().cuts().awaitsRepair()) {
-            watch(partition, turn);
+            watch(partition, turn).led();
         }
     }
 

@@ -66,6 +66,10 @@ final class TroubledReplica {
                 && !partition.log().cuts().awaitsRepair();
     }
 
+    void led() {
+        end.led();
+    }
+
     void note(Trouble trouble) {
         troubles.put(trouble.getClass(), trouble);
     }

@@ -26,6 +26,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     private final Level levelBefore = logger.getLevel();
     private final LongSupplier clockMs;
     private final List<String> errors = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private SimulatedProcess source;
     private boolean expectsFindings;
 
@@ -46,6 +47,13 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         expectsFindings = true;
     }
 
+    /** Returns a list that gets the warnings from now on. */
+    List<String> collectWarnings() {
+        logger.setLevel(traces ? Level.INFO : Level.WARN);
+        warnings.clear();
+        return warnings;
+    }
+
     void trace(String line) {
         if (traces) {
             System.out.println(clockMs.getAsLong() + " " + line);
@@ -57,7 +65,9 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         if (source != null && !source.hasEnded()) {
             IThrowableProxy cause = event.getThrowableProxy();
             trace("  [" + source.id + "] " + event.getLevel() + " " + event.getFormattedMessage());
-            if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
+            if (event.getLevel() == Level.WARN) {
+                warnings.add(event.getFormattedMessage());
+            } else if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
                 note(event.getFormattedMessage(), cause);
             }
         }

@@ -2,8 +2,12 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.log.CutFile;
+import io.ottla.wire.batch.BatchBuilder;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,12 +27,16 @@ class UnfinishedCopyTest {
         partition.close();
     }
 
-    private void writeOldValue() {
+    private void configure() {
         KeyedWriter.COMPACTED.forEach(partition::configure);
-        partition.configure("delete.retention.ms", "3600000");
+        partition.configure("delete.retention.ms", "1200000");
         partition.configure("min.insync.replicas", "1");
         partition.configure("follower.replication.throttled.replicas", "*");
         cluster.operator().configure(COPIER, RATE, "200");
+    }
+
+    private void writeOldValue() {
+        configure();
         partition.fill(1);
         leave(3);
         partition.append(partition.batch(KEY));
@@ -62,13 +70,77 @@ class UnfinishedCopyTest {
         assertThat(partition.keys(3)).doesNotContain(KEY);
     }
 
-    private void loseSource() {
-        cluster.host(1).kill();
-        new DiskFaults(cluster).empty(cluster.host(1));
+    private void loseDisk(int node) {
+        cluster.host(node).kill();
+        new DiskFaults(cluster).empty(cluster.host(node));
+    }
+
+    private void loseSourceAndElect(int leader) {
+        loseDisk(1);
         cluster.hosts().forEach(SimulatedHost::start);
-        partition.await("node 2 leads", () -> partition.state().leader() == 2);
+        partition.await("the longest log leads", () -> partition.state().leader() == leader);
         cluster.operator().unset(COPIER, RATE);
         partition.awaitSound();
+    }
+
+    /** A replica that has only such batches is stale at the next gap. */
+    private BatchBuilder ofLongAgo(String key) {
+        return new BatchBuilder().append(0, Records.bytes(key), new byte[400]);
+    }
+
+    private List<String> keysForSalvage(int node) {
+        Path folder = partition.log(node).folder();
+        return partition.log(node).cuts().files().stream()
+                .filter(file -> file.reason() == CutFile.Reason.DIVERGED)
+                .flatMap(file -> partition.files(node).batches(folder.resolve(file.name())).stream())
+                .map(KeyedWriter::keyOf)
+                .toList();
+    }
+
+    @Test
+    void anElectedCopyWarnsAndAShorterReplicaKeepsTheOldValue() {
+        configure();
+        partition.fill(1);
+        leave(3);
+        partition.append(partition.batch(KEY));
+        leaveSecondBehind();
+        partition.fill(20);
+        copyPastGap();
+        List<String> warnings = cluster.log().collectWarnings();
+
+        loseSourceAndElect(3);
+
+        assertThat(warnings)
+                .filteredOn(line -> line.contains("leads with an unfinished copy"))
+                .hasSize(1);
+        assertThat(partition.keys(3)).doesNotContain(KEY);
+        assertThat(partition.keys(2)).contains(KEY);
+    }
+
+    @Test
+    void anElectedCopyKeepsTheOldValueFromBeforeItsRepair() {
+        configure();
+        partition.append(ofLongAgo("first"));
+        leave(2);
+        partition.append(ofLongAgo(KEY));
+        cluster.network().block(2, 1);
+        partition.start(2);
+        leave(3);
+        leaveSecondBehind();
+        // Node 3 meets a gap right after its end.
+        partition.append(partition.batch("twice"));
+        partition.append(partition.batch("twice"));
+        partition.fill(20);
+        copyPastGap();
+        assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
+        List<String> warnings = cluster.log().collectWarnings();
+
+        loseSourceAndElect(3);
+
+        assertThat(partition.keys(2)).doesNotContain(KEY);
+        assertThat(keysForSalvage(3)).contains(KEY);
+        partition.await(
+                "the user is told", () -> warnings.stream().anyMatch(line -> line.contains("during its repair")));
     }
 
     @Test
@@ -77,7 +149,7 @@ class UnfinishedCopyTest {
         leaveSecondBehind();
         copyPastGap();
 
-        loseSource();
+        loseSourceAndElect(2);
 
         assertThat(partition.keys(3)).contains(KEY).isEqualTo(partition.keys(2));
         assertThat(partition.log(3).cuts().gaps().source()).isEmpty();
@@ -92,7 +164,7 @@ class UnfinishedCopyTest {
         partition.await("the log has moved", () -> partition.log(3).folder().startsWith(target));
         cluster.host(3).kill();
 
-        loseSource();
+        loseSourceAndElect(2);
 
         assertThat(partition.keys(3)).contains(KEY).isEqualTo(partition.keys(2));
     }
