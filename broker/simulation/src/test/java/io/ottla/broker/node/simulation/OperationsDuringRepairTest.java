@@ -6,6 +6,9 @@ import io.ottla.broker.api.Records;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.BatchCursor;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +63,20 @@ class OperationsDuringRepairTest {
         });
     }
 
+    /** Also finds the batches after a damaged one. Damage below a log's start needs no repair, and so may stay. */
+    private List<Long> intactOffsets(int node) {
+        List<Long> offsets = new ArrayList<>();
+        for (Path segment : partition.segments(node)) {
+            BatchCursor batches = new BatchCursor(partition.files(node).content(segment));
+            while (batches.advance()) {
+                if (batches.batch().isCrcValid() && batches.batch().recordCount() > 0) {
+                    offsets.add(batches.batch().baseOffset());
+                }
+            }
+        }
+        return offsets;
+    }
+
     @Test
     @Seeded(60)
     void allReplicasEndWithAllRecords(Seeds seeds) {
@@ -79,7 +96,7 @@ class OperationsDuringRepairTest {
 
             for (int replica : ScriptedPartition.ALL) {
                 long start = partition.log(replica).logStartOffset();
-                assertThat(partition.offsets(replica))
+                assertThat(intactOffsets(replica))
                         .filteredOn(offset -> offset >= start)
                         .hasSize((int) (partition.log(node).logEndOffset() - start));
             }
