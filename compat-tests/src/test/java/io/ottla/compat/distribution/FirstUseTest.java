@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A checkout builds each part of the distribution at its first use, and again after a change of its sources. */
 class FirstUseTest {
     private static final String ALL = "lib s3 schemas demo tools";
+    private static final String READY = "(?s).* ready at [^\\n]*, in (\\S+) ms.*";
+
+    /** Linux tells its uptime and the start of a process in hundredths of a second. */
+    private static final long ROUNDING_MS = 20;
 
     private final List<Process> started = new ArrayList<>();
 
@@ -154,6 +159,33 @@ class FirstUseTest {
         assertThat(runUntil("start --listen localhost:0 --config settings", "schema registry at"))
                 .contains("building the formats of schemas");
         assertThat(checkout.builds()).containsExactly("lib", "schemas");
+    }
+
+    @Test
+    void theTimeOfAStartLeavesOutItsBuilds() throws IOException {
+        checkout.touch("real");
+        checkout.run("__build lib");
+        Path held = checkout.touch("held");
+        File builds = checkout.root().resolve("builds").toFile();
+        File output = folder.resolve("output-0").toFile();
+
+        long begunNs = System.nanoTime();
+        runUntil(
+                "start --listen localhost:0 --set ottla.schemas.listener=localhost:" + FreePorts.pick(),
+                "building the formats");
+        long beforeBuildNs = System.nanoTime() - begunNs;
+        Await.until(
+                Checkout.AT_MOST,
+                () -> "the start of Maven",
+                () -> contentOf(builds).contains("schemas"));
+        runUntil("__build schemas", "waiting for it");
+        long releasedNs = System.nanoTime();
+        Files.delete(held);
+        Await.until(Checkout.AT_MOST, () -> "the start", () -> contentOf(output).matches(READY));
+        Duration withoutBuild = Duration.ofNanos(beforeBuildNs + System.nanoTime() - releasedNs);
+
+        assertThat(Long.parseLong(contentOf(output).replaceFirst(READY, "$1")))
+                .isBetween(0L, withoutBuild.toMillis() + ROUNDING_MS);
     }
 
     @Test

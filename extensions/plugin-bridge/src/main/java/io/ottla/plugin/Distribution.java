@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Finds the folders beside {@code lib}, with the jars that only some settings need: {@code s3}, {@code schemas} and
@@ -21,7 +23,14 @@ public final class Distribution {
     /** A second build would replace jars that this process has open. */
     private static final Set<String> BUILT = ConcurrentHashMap.newKeySet();
 
+    private static final AtomicLong BUILDING_NS = new AtomicLong();
+
     private Distribution() {}
+
+    /** How long this process has waited for {@link #build}. */
+    public static Duration buildTime() {
+        return Duration.ofNanos(BUILDING_NS.get());
+    }
 
     /** A folder of the distribution; empty if the broker runs from another place. */
     public static Optional<Path> folder(String name) {
@@ -42,12 +51,15 @@ public final class Distribution {
             return Optional.empty();
         }
         String failure = "the folder " + name + " could not be built";
+        long begunNs = System.nanoTime();
         try {
             if (launcher(checkout, name).start().onExit().join().exitValue() != 0) {
                 return Optional.of(failure + "; the reason is above, on standard error");
             }
         } catch (IOException e) {
             return Optional.of(failure + ": " + e.getMessage());
+        } finally {
+            BUILDING_NS.addAndGet(System.nanoTime() - begunNs);
         }
         BUILT.add(name);
         return Optional.empty();

@@ -4,6 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.plugin.Distribution;
 import io.ottla.storage.json.JsonObject;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -125,7 +126,9 @@ final class Program {
                 ? "as controller " + settings.node().nodeId()
                 : "at " + broker.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
         String data = settings.storage().logDirs().stream().map(Path::toString).collect(Collectors.joining(", "));
-        long tookMs = Duration.between(since, Instant.now()).toMillis();
+        long tookMs = Duration.between(since, Instant.now())
+                .minus(Distribution.buildTime())
+                .toMillis();
         String console = broker.console().isPresent() ? ", console at " + consoleAddress(broker, settings) : "";
         String registry = broker.schemaRegistryUrl().isPresent()
                 ? ", schema registry at " + broker.schemaRegistryUrl().get()
