@@ -1,9 +1,12 @@
 package io.ottla.testkit;
 
 import java.io.PrintWriter;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -17,46 +20,44 @@ import org.junit.platform.launcher.TestPlan;
 final class PrintedResults implements TestExecutionListener {
 
     private final PrintWriter out;
-    private final Map<TestIdentifier, Long> begunNanos = new HashMap<>();
-    private final StringBuilder failures = new StringBuilder();
-    private int passed;
-    private int failed;
-    private int skipped;
+    private final Map<TestIdentifier, Long> begunNanos = new ConcurrentHashMap<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final LongAdder passed = new LongAdder();
+    private final LongAdder skipped = new LongAdder();
 
     PrintedResults(PrintWriter out) {
         this.out = out;
     }
 
-    synchronized boolean hasFailures() {
-        return failed > 0;
+    boolean hasFailures() {
+        return !failures.isEmpty();
     }
 
     @Override
-    public synchronized void executionStarted(TestIdentifier test) {
+    public void executionStarted(TestIdentifier test) {
         begunNanos.put(test, System.nanoTime());
     }
 
     @Override
-    public synchronized void executionSkipped(TestIdentifier test, String reason) {
-        skipped++;
+    public void executionSkipped(TestIdentifier test, String reason) {
+        skipped.increment();
         out.printf("== skipped %s %s%n", nameOf(test), reason);
     }
 
     @Override
-    public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         double seconds = (System.nanoTime() - begunNanos.remove(test)) / 1e9;
         String line = String.format(Locale.ROOT, "%s %.1f s %s%n", nameOf(test), seconds, test.getDisplayName());
         switch (result.getStatus()) {
             case SUCCESSFUL -> {
-                passed += test.isTest() ? 1 : 0;
+                passed.add(test.isTest() ? 1 : 0);
                 out.printf("== %s %s", test.isTest() ? "passed" : "ended", line);
             }
             case ABORTED ->
                 executionSkipped(
                         test, result.getThrowable().map(Throwable::getMessage).orElse(""));
             case FAILED -> {
-                failed++;
-                failures.append("failed: ").append(line);
+                failures.add("failed: " + line);
                 out.printf("== failed %s", line);
                 result.getThrowable().ifPresent(cause -> cause.printStackTrace(out));
             }
@@ -69,14 +70,14 @@ final class PrintedResults implements TestExecutionListener {
     }
 
     @Override
-    public synchronized void testPlanExecutionFinished(TestPlan plan) {
+    public void testPlanExecutionFinished(TestPlan plan) {
         out.printf(
                 Locale.ROOT,
                 "%sTests run: %d, Failures: %d, Errors: 0, Skipped: %d%n",
-                failures,
-                passed + failed + skipped,
-                failed,
-                skipped);
+                String.join("", failures),
+                passed.sum() + failures.size() + skipped.sum(),
+                failures.size(),
+                skipped.sum());
     }
 
     private static String nameOf(TestIdentifier test) {
