@@ -32,7 +32,6 @@
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>
