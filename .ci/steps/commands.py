@@ -12,7 +12,7 @@ MAVEN = "mvn --batch-mode --no-transfer-progress"
 JUNIT = [sys.executable, "-B", ".ci/steps/junit.py"]
 
 BUILD = Step("build", lambda _: ["sh", "-c", f""".ci/install-all \
-&& {MAVEN} package dependency:build-classpath -Dmdep.outputFile={CLASS_PATH} -Plong,matrix -DskipTests \
+&& JAVA_HOME=$(.ci/newest-jdk) {MAVEN} package dependency:build-classpath -Dmdep.outputFile={CLASS_PATH} -Plong,matrix -DskipTests \
 && touch broker/target/ottla/built bench/target/built && bin/ottla prepare"""])
 
 

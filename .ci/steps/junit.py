@@ -51,7 +51,7 @@ def passes(java: list[str], module: str, choices: list[str]) -> bool:
 
 
 def main(arguments: list[str]) -> int:
-    home = subprocess.check_output(["sh", "-c", '. bin/launcher/java; printf %s "$best_home"'], cwd=CHECKOUT, text=True)
+    home = subprocess.check_output([CHECKOUT / ".ci/newest-jdk"], text=True)
     java = [f"{home}/bin/java", *OPTIONS]
     modules: dict[str, list[str]] = {}
     for argument in arguments:

@@ -111,6 +111,11 @@ def choices(test: JavaClass, named: Iterable[str]) -> list[str]:
     return [f"{test.module}:{choice}" for choice in chosen]
 
 
+def simulated(name: str, arguments: list[str]) -> Step:
+    # In a run of a few minutes, the second compiler takes more CPU time than it saves.
+    return in_virtual_time(name, ["-XX:TieredStopAtLevel=1", *arguments], FIRST_SEED)
+
+
 def in_real_time(name: str, group: Group, arguments: list[str]) -> Step:
     command = [*group.before, *JUNIT, *OPTIONS, *group.options, *arguments]
     return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places)
@@ -125,7 +130,7 @@ def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str
             continue
         arguments = [*options, *chosen]
         if group.places == BACKGROUND:
-            yield in_virtual_time(name, arguments, FIRST_SEED)
+            yield simulated(name, arguments)
         elif group.portions == 1:
             yield in_real_time(name, group, arguments)
         else:
@@ -138,11 +143,11 @@ def tests(suite: Suite) -> Iterator[Step]:
     left = {test: choices(test, named) for test in suite.tests}
     swept = {name: left.pop(test) for name, test in suite.simulations().items()}
     models = [test for test in left if test.is_seeded() and not test.matches("node.simulation.* ottla.compat.*")]
-    yield in_virtual_time("tests/models", [choice for test in models for choice in left.pop(test)], FIRST_SEED)
+    yield simulated("tests/models", [choice for test in models for choice in left.pop(test)])
     yield from grouped("tests", left)
     for name in sorted(swept, key=lambda name: -SEEDS.get(name, 0)):
         count = [f"-Dottla.seeds={SEEDS[name]}"] if name in SEEDS else []
-        yield in_virtual_time(f"sweeps/{name}", [*count, *swept[name]], FIRST_SEED)
+        yield simulated(f"sweeps/{name}", [*count, *swept[name]])
 
 
 def on_kafka(suite: Suite) -> Iterator[Step]:
