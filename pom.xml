@@ -129,7 +129,8 @@
     <tier.tags>!full &amp; !long</tier.tags>
     <!-- The tags for compat-tests, where a test without a tag belongs to the full tier. -->
     <tier.compat.tags>quick</tier.compat.tags>
-    <!-- Test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own. -->
+    <!-- Test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own.
+         Small modules, and those that are built beside others, have one, since each JVM has to warm up. -->
     <tier.forks>2</tier.forks>
 
     <!-- The options of each test JVM. Surefire reads this property. -->

@@ -26,7 +26,7 @@ OPTIONS = [
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 
 # Tests without the tag "long" that do more here than in .ci/run, by their tier or by a fresh seed.
-LARGER_HERE = ["CutLinksTest", "MixedTest", "ReleaseUpgradeTest"]
+LARGER_HERE = ["MixedTest", "ReleaseUpgradeTest"]
 
 # The cases that deep sweeps and the long soak have found. The shorter runs here would seldom meet them again.
 RARE_CASES = [

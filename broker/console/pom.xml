@@ -11,6 +11,10 @@
   <name>Ottla :: console</name>
   <description>The web console and its page.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

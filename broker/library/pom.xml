@@ -11,6 +11,11 @@
   <name>Ottla :: library</name>
   <description>A broker inside any JVM: its API, its settings, and the node that joins all modules.</description>
 
+  <properties>
+    <!-- The tests of "cluster" wait longest. They come early, so that others run meanwhile. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

@@ -11,6 +11,10 @@
   <name>Ottla :: s3</name>
   <description>Lets tiered storage use a bucket with the API of Amazon S3.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

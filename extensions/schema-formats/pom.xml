@@ -11,6 +11,10 @@
   <name>Ottla :: schema formats</name>
   <description>Avro, Protobuf and JSON Schema for the schema registry.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

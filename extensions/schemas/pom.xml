@@ -11,6 +11,10 @@
   <name>Ottla :: schemas</name>
   <description>The core of the schema registry.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

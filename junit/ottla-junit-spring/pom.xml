@@ -11,6 +11,10 @@
   <name>Ottla :: junit for Spring</name>
   <description>A broker for Spring tests, which runs in the test's JVM in place of Spring Kafka's embedded one.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

@@ -11,6 +11,10 @@
   <name>Ottla :: junit</name>
   <description>A broker for JUnit tests, which runs in the test's JVM.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

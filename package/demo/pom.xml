@@ -11,6 +11,10 @@
   <name>Ottla :: demo</name>
   <description>The demo 'bin/ottla demo', which sends cricket matches through a broker.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -10,6 +10,10 @@
   <artifactId>ottla-wire-codegen</artifactId>
   <name>Ottla :: wire-codegen</name>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

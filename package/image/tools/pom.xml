@@ -11,6 +11,10 @@
   <name>Ottla :: tools</name>
   <description>Apache Kafka's command line tools, and what makes them start fast.</description>
 
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

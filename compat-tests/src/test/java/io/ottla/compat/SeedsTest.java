@@ -21,12 +21,12 @@ class SeedsTest {
         assertThat(run).containsExactly(1L);
 
         run.addAll(seeds(Tier.FULL, Map.of()));
-        assertThat(run).isEqualTo(seeds(Tier.LONG, Map.of()).subList(0, 20));
+        assertThat(run).isEqualTo(seeds(Tier.LONG, Map.of()).subList(0, 5));
     }
 
     @Test
     void theFullTierLeavesSeedsToTheLongOneOnlyIfThereAreMany() {
-        assertThat(Seeds.of(12, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 11, true));
+        assertThat(Seeds.of(4, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 3, true));
         assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(4, 27, false));
         assertThat(Seeds.of(300, Tier.LONG, new Properties())).isEqualTo(new Seeds(1, 300, true));
     }

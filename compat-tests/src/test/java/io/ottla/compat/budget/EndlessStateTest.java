@@ -71,7 +71,7 @@ class EndlessStateTest {
 
     /** A few floods, at a small budget. The long tier has all, in the test above. */
     @ParameterizedTest
-    @EnumSource(names = {"CLASSIC_GROUPS", "CONSUMER_MEMBERS", "SHARE_PARTITIONS", "TRANSACTIONAL_IDS"})
+    @EnumSource(names = {"CONSUMER_MEMBERS", "TRANSACTIONAL_IDS"})
     void aFloodEndsAtTheBudget(Flood flood) throws Exception {
         try (Target target = TargetKind.OTTLA.create(settings().with("ottla.state.max.bytes", "2000000"))) {
             target.start();

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * copy, and one broker is the active controller. {@code -Dcluster.cuts=50} sets the number of cuts. {@code
  * -Dottla.seed} changes how long the cuts last.
  */
+@Tag("long")
 class CutLinksTest {
     private static final int CUTS = Integer.getInteger("cluster.cuts", 1);
 

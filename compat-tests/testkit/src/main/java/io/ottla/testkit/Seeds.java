@@ -6,7 +6,7 @@ import java.util.Properties;
 
 /**
  * The seeds for one run of a {@link Seeded} test. The quick tier has the first hundredth of them. The full tier goes on to
- * a tenth, or to the 20th seed if that is later. The long tier has all.
+ * a tenth, or to the fifth seed if that is later. The long tier has all.
  *
  * <p>{@code -Dottla.seed} sets the first seed, and {@code -Dottla.seeds} their number.
  *
@@ -15,7 +15,7 @@ import java.util.Properties;
 public record Seeds(long first, long count, boolean areMany) {
     private static final int QUICK_SHARE = 100;
     private static final int FULL_SHARE = 10;
-    private static final int FULL_SEEDS_MIN = 20;
+    private static final int FULL_SEEDS_MIN = 5;
 
     /** A run ends after this many failed seeds. */
     private static final int FAILURES_MAX = Integer.getInteger("ottla.failures", 10);
