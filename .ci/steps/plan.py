@@ -32,7 +32,7 @@ LARGER_HERE = ["MixedTest", "ReleaseUpgradeTest"]
 RARE_CASES = [
     "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "InSyncReplicasTest", "InterruptedSnapshotTest",
     "LateLeadTest", "LostReportTest", "RegexSubscriptionsTest", "RemovedLogTest", "ReturningReplicaTest",
-    "SlowRollTest", "StreamsMembershipTest", "UnfinishedCopyTest",
+    "SlowRollTest", "SegmentListTest", "StreamsMembershipTest", "UnfinishedCopyTest",
 ]
 
 # Long tests that only .ci/deep runs, each with the test that it comes closest to.

@@ -174,7 +174,7 @@ class BackgroundWriteTest {
             writer.bed
                     .simulatedDisk()
                     .inject((operation, path) -> (operation == Operation.WRITE || operation == Operation.CREATE)
-                                    && !path.endsWith(OwnFiles.LIST)
+                                    && !path.getFileName().toString().startsWith(OwnFiles.LIST)
                                     && left.decrementAndGet() == 0
                             ? Optional.of(new DiskFullException(path, null))
                             : Optional.empty());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +40,27 @@ class SegmentListTest {
             bed.disk = step % 2 == 0 ? disk.afterKill() : disk.afterPowerLoss();
 
             assertThat(damageOf(bed)).as("step %d", step).isEmpty();
+        }
+    }
+
+    /** A replica that missed the loss of its first segment would lead with a later start, which all others follow. */
+    @ParameterizedTest
+    @CsvSource({"COMPACTION, 0", "TRUNCATION, 0", "RETENTION, 2"})
+    void aSegmentThatIsLostAfterAKillInARemovalIsMissed(Removal removal, long lost) throws IOException {
+        boolean hasCrashed = true;
+        for (int step = 1; hasCrashed; step++) {
+            LogTestBed bed = withFourSegments(1);
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.crashIn(disk.operations() + step);
+            hasCrashed = crashes(removal, bed);
+            bed.disk = disk.afterKill();
+            for (String name : bed.names()) {
+                if (name.startsWith("%020d".formatted(lost))) {
+                    bed.disk.delete(bed.folder.resolve(name));
+                }
+            }
+
+            assertThat(damageOf(bed)).as("step %d", step).anyMatch(range -> range.contains(lost));
         }
     }
 

@@ -253,7 +253,7 @@ public final class LogCompactor {
         int first = log.segments.floor(cleaned.baseOffset());
         List<LogSegment> old = List.copyOf(
                 log.segments.all().subList(first, first + group.replaced().size()));
-        log.ownFiles.beforeRemoval();
+        log.ownFiles.beforeSwap(old, cleaned);
         rename(cleaned, Stage.CLEANED, Stage.SWAP);
         List<Path> deleted = new ArrayList<>();
         for (LogSegment segment : old) {

@@ -161,8 +161,10 @@ public final class LogCuts {
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
         guard.run("truncating", () -> {
-            log.ownFiles.beforeRemoval();
             cutter.truncation.dropEmptyEnd(nowMs);
+            if (!task.pieces().isEmpty()) {
+                log.ownFiles.beforeCut(task.pieces().getFirst().baseOffset());
+            }
             for (CutTask.Piece piece : task.pieces().reversed()) {
                 keep(task, piece);
             }

@@ -117,7 +117,8 @@ record FolderFacts(
     /** True if the list or index files tell of more records before the next segment. */
     boolean tellsOfMore(LogSegment segment, long nextBaseOffset) {
         long from = segment.baseOffset();
-        long listedBytes = 0;
+        // A segment that is off the list was about to be removed. Its bytes must not make up for those of a lost one.
+        long listedBytes = list.sizes().containsKey(from) ? 0 : segment.sizeBytes();
         for (int sizeBytes : list.sizes().subMap(from, nextBaseOffset).values()) {
             listedBytes += sizeBytes;
         }

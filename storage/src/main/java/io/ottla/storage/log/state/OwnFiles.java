@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Keeps the files in a log's folder that Kafka does not have. None needs an fsync, because file systems keep the
@@ -27,7 +28,7 @@ import java.util.TreeMap;
  * <p>{@value #LIST} has a line with the base offset and the size of each segment, if there are several. The last one
  * still grows, and is listed with size 0. A start compares the folder with the list. The offsets alone would not show a
  * loss, since compaction leaves gaps, too. The list never names records that the log has removed on purpose: the log
- * deletes the list first, and writes a new one afterwards.
+ * takes them off the list first. Each list replaces the last one in one step, so that a kill leaves one of them.
  *
  * <p>The empty file {@code log-start-<offset>} marks the start of a tiered log. After a kill, the checkpoint may have an
  * earlier start, and the first segment does not correct it. Deleted records would then count as missing from the bucket.
@@ -37,11 +38,12 @@ import java.util.TreeMap;
 public final class OwnFiles {
     public static final String LIST = "segment-list";
 
+    private static final String NEXT_LIST = LIST + ".tmp";
     private static final String ABORTED = "aborted";
     private static final String MARK = "log-start-";
 
     private final LogState log;
-    /** The number of segments when the list was last updated; 0 if it was dropped since. */
+    /** The number of segments when the list was last updated; 0 if segments were taken off it since. */
     private int listedSegments;
 
     /** The write that has a list of the present segments; null if there is none. */
@@ -57,8 +59,12 @@ public final class OwnFiles {
      *     A log with one segment has these lines too. The last segment's checksum holds only after a clean stop
      */
     public record SegmentList(NavigableMap<Long, Integer> sizes, Map<Long, Integer> abortedChecksums) {
+        static SegmentList empty() {
+            return new SegmentList(new TreeMap<>(), new TreeMap<>());
+        }
+
         static SegmentList of(Segments segments) {
-            SegmentList list = new SegmentList(new TreeMap<>(), new TreeMap<>());
+            SegmentList list = empty();
             for (LogSegment segment : segments.all()) {
                 SegmentFacts facts = segment.facts();
                 if (segments.count() > 1) {
@@ -69,6 +75,12 @@ public final class OwnFiles {
                 }
             }
             return list;
+        }
+
+        /** Takes off the segments with base offsets from the first to the last. */
+        private void remove(long firstOffset, long lastOffset) {
+            sizes.subMap(firstOffset, true, lastOffset, true).clear();
+            abortedChecksums.keySet().removeIf(offset -> offset >= firstOffset && offset <= lastOffset);
         }
 
         public boolean isUpToDate(Segments segments) {
@@ -90,7 +102,7 @@ public final class OwnFiles {
      * @param isKept false if another broker, such as Kafka, may have changed the log since. The list is then deleted
      */
     public static SegmentList takeList(Disk disk, Path folder, List<String> names, boolean isKept) throws IOException {
-        SegmentList list = new SegmentList(new TreeMap<>(), new TreeMap<>());
+        SegmentList list = SegmentList.empty();
         if (names.contains(LIST) && isKept) {
             for (List<String> words : AtomicFile.read(disk, folder.resolve(LIST))
                     .flatMap(SealedText::parse)
@@ -119,14 +131,45 @@ public final class OwnFiles {
         mayBecomeTiered = true;
     }
 
-    /** Deletes the list. Call this before a segment is removed or replaced. */
+    /** Lists the segments that remain. Call this before the files of removed segments are deleted. */
     public void beforeRemoval() throws IOException {
+        listMeanwhile(list -> {});
+    }
+
+    /** Takes the segments from {@code baseOffset} on off the list. Call this before their files change. */
+    public void beforeCut(long baseOffset) throws IOException {
+        listMeanwhile(list -> list.remove(baseOffset, Long.MAX_VALUE));
+    }
+
+    /** Lists only what holds both before and after {@code cleaned} replaces the {@code old} segments. */
+    public void beforeSwap(List<LogSegment> old, SegmentFacts cleaned) throws IOException {
+        listMeanwhile(list -> {
+            list.remove(cleaned.baseOffset(), old.getLast().baseOffset());
+            list.sizes.put(
+                    cleaned.baseOffset(),
+                    Math.min(cleaned.sizeBytes(), old.getFirst().sizeBytes()));
+        });
+    }
+
+    /** Writes a list that serves until {@link #afterChange()}. */
+    private void listMeanwhile(Consumer<SegmentList> change) throws IOException {
+        awaitListing();
+        listedSegments = 0;
+        SegmentList list = SegmentList.empty();
+        if (log.health.isRepairable() && log.segments.count() > 1) {
+            list = SegmentList.of(log.segments);
+            // A truncation may follow.
+            list.abortedChecksums.remove(log.segments.active().baseOffset());
+            change.accept(list);
+        }
+        writeList(list);
+    }
+
+    private void awaitListing() throws IOException {
         if (listing != null) {
             listing.join();
             listing = null;
         }
-        listedSegments = 0;
-        log.environment.disk().delete(log.folder.resolve(LIST));
     }
 
     /** Adds the last segment's aborted transactions to the list. */
@@ -140,7 +183,7 @@ public final class OwnFiles {
     /** Writes the list, if the segments have changed. After a shortage, the log has none until they change again. */
     public void afterChange() throws IOException {
         if (isListDue()) {
-            beforeRemoval();
+            awaitListing();
             listedSegments = log.segments.count();
             writeList(SegmentList.of(log.segments));
         }
@@ -153,15 +196,10 @@ public final class OwnFiles {
         }
         SegmentList list = SegmentList.of(log.segments);
         listing = write;
-        write.add(
-                () -> {
-                    log.environment.disk().delete(log.folder.resolve(LIST));
-                    writeList(list);
-                },
-                () -> {
-                    listedSegments = listing == write ? log.segments.count() : 0;
-                    listing = null;
-                });
+        write.add(() -> writeList(list), () -> {
+            listedSegments = listing == write ? log.segments.count() : 0;
+            listing = null;
+        });
     }
 
     private boolean isListDue() {
@@ -172,13 +210,23 @@ public final class OwnFiles {
         List<String> lines = new ArrayList<>();
         list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
         list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
-        if (!lines.isEmpty()) {
-            Path path = log.folder.resolve(LIST);
-            try (DiskFile file = log.environment.disk().open(path, Disk.Mode.CREATE)) {
+        Disk disk = log.environment.disk();
+        Path path = log.folder.resolve(LIST);
+        if (lines.isEmpty()) {
+            disk.delete(path);
+            return;
+        }
+        Path next = log.folder.resolve(NEXT_LIST);
+        try {
+            // A kill may have left a longer one.
+            disk.delete(next);
+            try (DiskFile file = disk.open(next, Disk.Mode.CREATE)) {
                 file.write(0, SealedText.format(lines));
-            } catch (ShortageException shortage) {
-                log.environment.disk().delete(path);
             }
+            disk.rename(next, path);
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            disk.delete(next);
+            disk.delete(path);
         }
     }
 
