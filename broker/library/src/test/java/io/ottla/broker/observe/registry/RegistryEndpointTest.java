@@ -146,12 +146,12 @@ class RegistryEndpointTest {
 
     @Test
     void requestsAreCountedByTheirStatus() {
+        var refused = broker.metrics().counter(MetricName.of("schema_requests_total", "status", "405"));
+        long before = refused.sum();
+
         assertThat(registry.send("PATCH", "/subjects", "")).startsWith("405 ");
 
-        assertThat(broker.metrics()
-                        .counter(MetricName.of("schema_requests_total", "status", "405"))
-                        .sum())
-                .isOne();
+        assertThat(refused.sum()).isEqualTo(before + 1);
     }
 
     @Test
