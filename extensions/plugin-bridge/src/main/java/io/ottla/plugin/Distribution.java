@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Distribution {
     /** The folder of the checkout. {@code bin/ottla} sets it, but not in an installation. */
-    private static final String CHECKOUT = "ottla.checkout";
+    public static final String CHECKOUT = "ottla.checkout";
 
     /** A second build would replace jars that this process has open. */
     private static final Set<String> BUILT = ConcurrentHashMap.newKeySet();

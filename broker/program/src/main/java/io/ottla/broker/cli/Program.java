@@ -126,9 +126,10 @@ final class Program {
                 ? "as controller " + settings.node().nodeId()
                 : "at " + broker.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
         String data = settings.storage().logDirs().stream().map(Path::toString).collect(Collectors.joining(", "));
-        long tookMs = Duration.between(since, Instant.now())
-                .minus(Distribution.buildTime())
-                .toMillis();
+        // Only a checkout builds. An installation need not load that class.
+        Duration building =
+                System.getProperty(Distribution.CHECKOUT) == null ? Duration.ZERO : Distribution.buildTime();
+        long tookMs = Duration.between(since, Instant.now()).minus(building).toMillis();
         String console = broker.console().isPresent() ? ", console at " + consoleAddress(broker, settings) : "";
         String registry = broker.schemaRegistryUrl().isPresent()
                 ? ", schema registry at " + broker.schemaRegistryUrl().get()
