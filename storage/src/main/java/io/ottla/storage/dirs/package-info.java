@@ -28,6 +28,7 @@
  *   metadata-spare      DiskWithSpare   after syncs of the metadata log  yes     it grows again
  *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start
  *   &lt;log&gt;/segment-list  OwnFiles        after the segments have changed  no      a loss may pass for compaction
+ *   &lt;log&gt;/first-seg*    OwnFiles        at the first roll, with the list no      only the list names that segment
  *   &lt;log&gt;/log-start-*   OwnFiles        after the start has moved        no      the checkpoint tells the start
  *   &lt;log&gt;/gap-source-*  OwnFiles        before a leader's gap is copied  no      an unfinished copy passes for whole
  * </pre>

@@ -7,6 +7,7 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.state.FirstSegmentMark;
 import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
@@ -175,6 +176,7 @@ class BackgroundWriteTest {
                     .simulatedDisk()
                     .inject((operation, path) -> (operation == Operation.WRITE || operation == Operation.CREATE)
                                     && !path.getFileName().toString().startsWith(OwnFiles.LIST)
+                                    && !path.getFileName().toString().startsWith(FirstSegmentMark.PREFIX)
                                     && left.decrementAndGet() == 0
                             ? Optional.of(new DiskFullException(path, null))
                             : Optional.empty());

@@ -54,14 +54,49 @@ class SegmentListTest {
             disk.crashIn(disk.operations() + step);
             hasCrashed = crashes(removal, bed);
             bed.disk = disk.afterKill();
-            for (String name : bed.names()) {
-                if (name.startsWith("%020d".formatted(lost))) {
-                    bed.disk.delete(bed.folder.resolve(name));
-                }
-            }
+            lose(lost, bed);
 
             assertThat(damageOf(bed)).as("step %d", step).anyMatch(range -> range.contains(lost));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPACTION, 0", "TRUNCATION, 0", "RETENTION, 2"})
+    void aFirstSegmentThatIsLostAfterAPowerFailureIsMissed(Removal removal, long lost) throws IOException {
+        for (int seed = 0; seed < 20; seed++) {
+            LogTestBed bed = withFourSegments(seed);
+            crashes(removal, bed);
+            bed.disk.forceDirectory(bed.folder);
+            bed.disk = bed.simulatedDisk().afterPowerLoss();
+            lose(lost, bed);
+
+            assertThat(damageOf(bed)).as("seed %d", seed).anyMatch(range -> range.contains(lost));
+        }
+    }
+
+    @Test
+    void aFirstSegmentThatIsLostAfterRetentionOnAFullDiskIsMissed() throws IOException {
+        LogTestBed bed = withFourSegments(1);
+        bed.simulatedDisk().leaveRoomFor(0);
+        bed.log.advanceLogStartOffset(2);
+        bed.log.retention().apply(bed.nowMs);
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.simulatedDisk().leaveRoomFor(1_000_000);
+        lose(2, bed);
+
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(2, 3));
+    }
+
+    @Test
+    void aFirstSegmentThatIsLostRightAfterTheFirstRollIsMissed() throws IOException {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        bed.append(bed.keyed("key", "value"));
+        bed.log.roll(bed.nowMs);
+        bed.disk = bed.simulatedDisk().afterKill();
+        lose(0, bed);
+
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
     }
 
     @Test
@@ -83,6 +118,14 @@ class SegmentListTest {
         bed.disk.delete(bed.folder.resolve(SegmentFileName.of(lost, SegmentFileName.Kind.LOG)));
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(lost, lost + 1));
+    }
+
+    private static void lose(long baseOffset, LogTestBed bed) throws IOException {
+        for (String name : bed.names()) {
+            if (name.startsWith("%020d".formatted(baseOffset))) {
+                bed.disk.delete(bed.folder.resolve(name));
+            }
+        }
     }
 
     private static LogTestBed withFourSegments(long seed) {

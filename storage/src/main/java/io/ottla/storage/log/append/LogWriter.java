@@ -175,6 +175,7 @@ public final class LogWriter {
         }
         // If the disk is too full for the snapshot or the new segment, the log keeps its old segment.
         log.snapshots.write(next.baseOffset(), producers);
+        log.ownFiles.beforeRoll();
         next.createFiles();
         noteRolled(next);
     }
@@ -229,6 +230,7 @@ public final class LogWriter {
     private void addRoll(DueRoll due, BackgroundWrite write) throws IOException {
         log.segments.active().finishLater(write);
         log.snapshots.writeLater(due.next().baseOffset(), due.producers(), write);
+        log.ownFiles.beforeRoll(write);
         write.add(due.next()::createFiles, () -> {
             noteRolled(due.next());
             removeFirstRoll();

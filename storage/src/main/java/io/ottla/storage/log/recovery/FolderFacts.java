@@ -7,6 +7,7 @@ import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+import io.ottla.storage.log.state.FirstSegmentMark;
 import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFileName;
@@ -25,6 +26,7 @@ record FolderFacts(
         OwnFiles.SegmentList list,
         LeftoverFiles.Remains files,
         long markedStartOffset,
+        long markedFirstSegment,
         Optional<GapSource> gapSource) {
     private static final ExpectedLog NOTHING = new ExpectedLog(LogCondition.SOUND, 0, 0, Evidence.NONE, false);
 
@@ -35,10 +37,19 @@ record FolderFacts(
         if (!request.cleanShutdown() && all.equals(List.of(PartitionMetadataFile.NAME))) {
             finishCreation(disk, request.folder());
         }
-        var list = OwnFiles.takeList(disk, request.folder(), all, expected.evidence() == Evidence.SEGMENT_LIST);
+        boolean isKept = expected.evidence() == Evidence.SEGMENT_LIST;
+        var list = OwnFiles.takeList(disk, request.folder(), all, isKept);
+        long firstSegment = FirstSegmentMark.take(disk, request.folder(), all, isKept);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);
         return new FolderFacts(
-                request, ofReplica.isPresent(), expected, list, files, OwnFiles.markedStartIn(all), GapSource.in(all));
+                request,
+                ofReplica.isPresent(),
+                expected,
+                list,
+                files,
+                OwnFiles.markedStartIn(all),
+                firstSegment,
+                GapSource.in(all));
     }
 
     /**

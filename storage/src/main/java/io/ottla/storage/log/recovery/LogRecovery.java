@@ -459,6 +459,7 @@ public final class LogRecovery {
                 !repaired && !epochs.haveChanged(),
                 folder.list().isUpToDate(segments),
                 folder.markedStartOffset(),
+                folder.markedFirstSegment(),
                 folder.gapSource(),
                 request.nowMs());
         LogCheckpoint checkpoint = request.checkpoint()

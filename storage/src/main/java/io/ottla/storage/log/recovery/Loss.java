@@ -65,7 +65,11 @@ enum Loss {
         // Index files show a loss even if the list is lost, too.
         long indexed = folder.files().vanished().stream().findFirst().orElse(first);
         boolean isExact = folder.expected().evidence() == ExpectedLog.Evidence.STORED_START && !request.isTiered();
+        // Release 1.0.0 keeps the list, but leaves the mark behind. A tiered log has a mark of its start.
+        boolean needsMark = folder.list().sizes().isEmpty() && !request.isTiered();
+        long marked = Math.max(stored, folder.markedFirstSegment());
         return Stream.of(
+                        new Case("the mark names an earlier segment", needsMark, marked, first, MISSING, NONE),
                         new Case("the list begins earlier", true, Math.max(stored, listed), first, MISSING, NONE),
                         new Case("index files begin earlier", true, Math.max(stored, indexed), first, MISSING, NONE),
                         new Case("the stored start is earlier", isExact, stored, first, MISSING, NONE))

@@ -11,6 +11,7 @@ import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
  * <p>The empty file {@code log-start-<offset>} marks the start of a tiered log. After a kill, the checkpoint may have an
  * earlier start, and the first segment does not correct it. Deleted records would then count as missing from the bucket.
  *
- * <p>The name of another empty file holds the {@link GapSource}.
+ * <p>The name of another empty file holds the {@link GapSource}. The {@link FirstSegmentMark} moves with the list.
  */
 public final class OwnFiles {
     public static final String LIST = "segment-list";
@@ -43,10 +44,11 @@ public final class OwnFiles {
     private static final String MARK = "log-start-";
 
     private final LogState log;
+    private final FirstSegmentMark firstSegment;
     /** The number of segments when the list was last updated; 0 if segments were taken off it since. */
     private int listedSegments;
 
-    /** The write that has a list of the present segments; null if there is none. */
+    /** The write that lists or marks the present segments; null if there is none. */
     private BackgroundWrite listing;
 
     private long markedStartOffset;
@@ -91,6 +93,7 @@ public final class OwnFiles {
 
     OwnFiles(LogState log, RecoveredFiles found) {
         this.log = log;
+        this.firstSegment = new FirstSegmentMark(log, found.markedFirstSegment());
         this.listedSegments = found.isListed() ? found.segments().size() : 0;
         this.markedStartOffset = found.markedStartOffset();
         this.gapSource = found.gapSource();
@@ -131,19 +134,41 @@ public final class OwnFiles {
         mayBecomeTiered = true;
     }
 
+    /** Marks the first segment before a second one exists. The list follows with the next write. */
+    public void beforeRoll() throws IOException {
+        awaitListing();
+        firstSegment.moveTo(firstToMark());
+    }
+
+    /** Leaves {@link #beforeRoll()} to another thread. */
+    public void beforeRoll(BackgroundWrite write) {
+        long first = firstToMark();
+        if (first != FirstSegmentMark.NONE && !firstSegment.exists()) {
+            listing = write;
+            write.add(() -> firstSegment.moveTo(first), () -> listing = null);
+        }
+    }
+
+    private long firstToMark() {
+        boolean isDue = log.health.isRepairable() && log.segments.count() > 0;
+        return isDue ? log.segments.first().baseOffset() : FirstSegmentMark.NONE;
+    }
+
     /** Lists the segments that remain. Call this before the files of removed segments are deleted. */
     public void beforeRemoval() throws IOException {
-        listMeanwhile(list -> {});
+        listMeanwhile(firstToMark(), list -> {});
     }
 
     /** Takes the segments from {@code baseOffset} on off the list. Call this before their files change. */
     public void beforeCut(long baseOffset) throws IOException {
-        listMeanwhile(list -> list.remove(baseOffset, Long.MAX_VALUE));
+        long first = firstToMark();
+        listMeanwhile(
+                first < baseOffset ? first : FirstSegmentMark.NONE, list -> list.remove(baseOffset, Long.MAX_VALUE));
     }
 
     /** Lists only what holds both before and after {@code cleaned} replaces the {@code old} segments. */
     public void beforeSwap(List<LogSegment> old, SegmentFacts cleaned) throws IOException {
-        listMeanwhile(list -> {
+        listMeanwhile(firstToMark(), list -> {
             list.remove(cleaned.baseOffset(), old.getLast().baseOffset());
             list.sizes.put(
                     cleaned.baseOffset(),
@@ -152,7 +177,7 @@ public final class OwnFiles {
     }
 
     /** Writes a list that serves until {@link #afterChange()}. */
-    private void listMeanwhile(Consumer<SegmentList> change) throws IOException {
+    private void listMeanwhile(long first, Consumer<SegmentList> change) throws IOException {
         awaitListing();
         listedSegments = 0;
         SegmentList list = SegmentList.empty();
@@ -162,7 +187,7 @@ public final class OwnFiles {
             list.abortedChecksums.remove(log.segments.active().baseOffset());
             change.accept(list);
         }
-        writeList(list);
+        writeList(list, first);
     }
 
     private void awaitListing() throws IOException {
@@ -180,12 +205,12 @@ public final class OwnFiles {
         }
     }
 
-    /** Writes the list, if the segments have changed. After a shortage, the log has none until they change again. */
+    /** Writes the list, if the segments have changed. After a shortage, the log may have none until they change again. */
     public void afterChange() throws IOException {
         if (isListDue()) {
             awaitListing();
             listedSegments = log.segments.count();
-            writeList(SegmentList.of(log.segments));
+            writeList(SegmentList.of(log.segments), firstToMark());
         }
     }
 
@@ -195,8 +220,9 @@ public final class OwnFiles {
             return;
         }
         SegmentList list = SegmentList.of(log.segments);
+        long first = firstToMark();
         listing = write;
-        write.add(() -> writeList(list), () -> {
+        write.add(() -> writeList(list, first), () -> {
             listedSegments = listing == write ? log.segments.count() : 0;
             listing = null;
         });
@@ -206,7 +232,10 @@ public final class OwnFiles {
         return listedSegments != log.segments.count() && log.health.isRepairable();
     }
 
-    private void writeList(SegmentList list) throws IOException {
+    private void writeList(SegmentList list, long first) throws IOException {
+        if (firstSegment.exists() || !list.sizes.isEmpty()) {
+            firstSegment.moveTo(first);
+        }
         List<String> lines = new ArrayList<>();
         list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
         list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
@@ -226,6 +255,18 @@ public final class OwnFiles {
             disk.rename(next, path);
         } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             disk.delete(next);
+            overwriteList(disk, path, SealedText.format(lines));
+        }
+    }
+
+    /** Uses the room of the last list. Without the fsync, a power failure could bring that one back. */
+    private static void overwriteList(Disk disk, Path path, ByteBuffer text) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
+            int sizeBytes = text.remaining();
+            file.write(0, text);
+            file.truncate(sizeBytes);
+            file.force();
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             disk.delete(path);
         }
     }
@@ -240,7 +281,7 @@ public final class OwnFiles {
         Disk disk = log.environment.disk();
         Path former = log.folder.resolve(MARK + markedStartOffset);
         try {
-            moveMark(former, log.folder.resolve(MARK + log.logStartOffset()));
+            moveMark(disk, former, log.folder.resolve(MARK + log.logStartOffset()));
             markedStartOffset = log.logStartOffset();
         } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             // A mark that is too high would delete records.
@@ -256,7 +297,10 @@ public final class OwnFiles {
 
     public void markGapSource(GapSource source) throws IOException {
         try {
-            moveMark(log.folder.resolve(gapSource.orElse(source).fileName()), log.folder.resolve(source.fileName()));
+            moveMark(
+                    log.environment.disk(),
+                    log.folder.resolve(gapSource.orElse(source).fileName()),
+                    log.folder.resolve(source.fileName()));
         } catch (NoSuchFileException deleted) {
             // The folder of a deleted topic may be gone before its log is closed.
             return;
@@ -273,8 +317,7 @@ public final class OwnFiles {
         }
     }
 
-    private void moveMark(Path former, Path mark) throws IOException {
-        Disk disk = log.environment.disk();
+    static void moveMark(Disk disk, Path former, Path mark) throws IOException {
         if (disk.exists(former)) {
             disk.rename(former, mark);
         } else {

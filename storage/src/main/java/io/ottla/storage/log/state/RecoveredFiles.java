@@ -17,6 +17,7 @@ import java.util.Optional;
  *     nothing, unless the log changes before it
  * @param isListed true if the {@link OwnFiles.SegmentList} needs no update
  * @param markedStartOffset the start that {@link OwnFiles} has marked; 0 without a mark
+ * @param markedFirstSegment the offset in the {@link FirstSegmentMark}
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -27,6 +28,7 @@ public record RecoveredFiles(
         boolean unchanged,
         boolean isListed,
         long markedStartOffset,
+        long markedFirstSegment,
         Optional<GapSource> gapSource,
         long recoveredMs) {
 
@@ -36,6 +38,15 @@ public record RecoveredFiles(
      */
     RecoveredFiles movedTo(Path newFolder) {
         return new RecoveredFiles(
-                newFolder, segments, snapshots, cutFiles, false, false, markedStartOffset, gapSource, recoveredMs);
+                newFolder,
+                segments,
+                snapshots,
+                cutFiles,
+                false,
+                false,
+                markedStartOffset,
+                markedFirstSegment,
+                gapSource,
+                recoveredMs);
     }
 }

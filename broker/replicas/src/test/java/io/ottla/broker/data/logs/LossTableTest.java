@@ -55,6 +55,7 @@ class LossTableTest {
         nothing, after a stop        | stop                                                  | 0-8 SURE                                      | 0-8 SURE
         nothing, after a kill        | flushed 0                                             | 0-8 SURE                                      | 0-8 SURE
         start: by the list           | stop, lose 0                                          | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE gone 0-1
+        start: by the mark           | delete segment-list, lose 0                           | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE
         start: by index files        | trust NONE, lose 0.log                                | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE
         start: by list and indexes   | lose 0, lose 2.log                                    | 0-8 SURE [0 to 3] copies 0-3 gap 0-3          | 4-8 SURE
         start: by the checkpoint     | stop, trust STORED_START, lose 0                      | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE gone 0-1
@@ -151,6 +152,7 @@ class LossTableTest {
                 case "mark" ->
                     disk.open(FOLDER.resolve("log-start-" + value), Disk.Mode.CREATE)
                             .close();
+                case "delete" -> disk.delete(FOLDER.resolve(value));
                 case "lose" -> lose(value);
                 case "tear" -> cut(value, 1);
                 case "shorten" -> cut(value, batch().remaining());
