@@ -29,6 +29,13 @@ def sources_of(checkout: Path) -> str:
     return f"{commit}+{hashlib.sha256(changes).hexdigest()[:6]}" if changes else commit
 
 
+def last_write_in(checkout: Path) -> int:
+    """Returns the time of the last change to a tracked file, in nanoseconds."""
+    names = subprocess.check_output(["git", "ls-files", "-z"], cwd=checkout).split(b"\0")
+    files = (checkout / os.fsdecode(name) for name in names)
+    return max(file.stat().st_mtime_ns for file in files if file.is_file())
+
+
 @dataclass(frozen=True)
 class Attempt:
     """One run of a step. It is stored as interrupted when it begins, so that a killed run leaves the truth."""

@@ -5,6 +5,7 @@
 ChosenTests.java describes the choices. As in a build, a skipped test must be listed in allowed-skips.txt.
 """
 
+import re
 import subprocess
 import sys
 from collections.abc import Iterable
@@ -31,7 +32,7 @@ def class_path(module: str) -> str:
 
 def unlisted_skips(output: Iterable[str]) -> list[str]:
     allowed = {line.partition(":")[0] for line in (CHECKOUT / ALLOWED_SKIPS).read_text().splitlines()}
-    skipped = [line.split()[2] for line in output if line.startswith("== skipped ")]
+    skipped = [test for line in output for test in re.findall(r"== skipped (\S+)", line)]
     return [test for test in skipped if not {test, test.partition("#")[0]} & allowed]
 
 
@@ -44,10 +45,14 @@ def printed(lines: Iterable[str]) -> Iterable[str]:
 def passes(java: list[str], module: str, choices: list[str]) -> bool:
     command = [*java, "-cp", class_path(module), "io.ottla.testkit.ChosenTests", *choices]
     with subprocess.Popen(command, cwd=CHECKOUT / module, stdout=subprocess.PIPE, text=True, errors="replace") as process:
-        unlisted = unlisted_skips(printed(process.stdout or ()))
+        results = [line for line in printed(process.stdout or ()) if "== skipped " in line or "Tests run: " in line]
+    has_ended = any("Tests run: " in line for line in results)
+    if not has_ended:
+        print("error: Java has exited before the end of its tests", flush=True)
+    unlisted = unlisted_skips(results)
     for test in unlisted:
         print(f"error: {test} was skipped, and {ALLOWED_SKIPS} does not list it", flush=True)
-    return process.returncode == 0 and not unlisted
+    return process.returncode == 0 and has_ended and not unlisted
 
 
 def main(arguments: list[str]) -> int:

@@ -14,7 +14,7 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from datetime import datetime, timezone
 from pathlib import Path
 
-from journal import INTERRUPTED, PASSED, Attempt, Journal, sources_of
+from journal import INTERRUPTED, PASSED, Attempt, Journal, last_write_in, sources_of
 from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
@@ -28,6 +28,8 @@ class Run:
         self.journal = journal
         self.build = build
         self.seed = seed
+        # The steps were planned for these sources. Others may have more tests.
+        self.sources = sources_of(checkout)
         self.stop = threading.Event()
         # 'mvn clean' deletes this mark with the build.
         self.mark = checkout / "target" / "built-for-steps"
@@ -44,19 +46,21 @@ class Run:
 
     def run_all(self, steps: list[Step], repeated: list[str]) -> None:
         """Begins with the steps that have no result. The failed ones follow, and then those of other sources."""
-        sources = sources_of(self.checkout)
 
         def turn(step: Step) -> int:
-            latest = self.latest(step, sources)
+            latest = self.latest(step, self.sources)
             return 0 if latest is None or latest.result == INTERRUPTED else 1 if latest.has_failed() else 2
 
-        waiting = [step for step in sorted(steps, key=turn) if self.is_due(step, repeated, sources)]
+        waiting = [step for step in sorted(steps, key=turn) if self.is_due(step, repeated)]
         running: dict[Future[None], Step] = {}
         with ThreadPoolExecutor(PLACES + BACKGROUND_STEPS) as threads:
             try:
                 while waiting or running:
                     step = next_to_start(waiting, list(running.values()))
-                    if step and self.is_built():
+                    if waiting and sources_of(self.checkout) != self.sources:
+                        say("the sources have changed, so no further step starts; run the command again")
+                        waiting.clear()
+                    elif step and self.is_built():
                         waiting.remove(step)
                         running[threads.submit(self.run_once, step, repeated)] = step
                     elif running:
@@ -68,26 +72,29 @@ class Run:
             finally:
                 self.stop.set()
 
-    def is_due(self, step: Step, repeated: list[str], sources: str) -> bool:
-        return step.name in repeated or not self.has_passed(step, sources)
+    def is_due(self, step: Step, repeated: list[str]) -> bool:
+        return step.name in repeated or not self.has_passed(step, self.sources)
 
     def run_once(self, step: Step, repeated: list[str]) -> None:
         with locked(self.journal.lock_of(step.name)) as is_ours:
             if not is_ours:
                 say(f"{step.name} runs in another checkout")
-            elif self.is_due(step, repeated, sources_of(self.checkout)):
+            elif self.is_due(step, repeated):
                 self.attempt(step)
 
     def is_built(self) -> bool:
-        return self.mark.exists() and self.mark.read_text() == sources_of(self.checkout)
+        return self.mark.exists() and self.mark.read_text() == self.build_stamp()
+
+    def build_stamp(self) -> str:
+        """Changes even if the sources were changed and put back, since Maven may have built the others meanwhile."""
+        return f"{self.sources} {last_write_in(self.checkout)}"
 
     def run_build(self) -> bool:
-        sources = sources_of(self.checkout)
         self.mark.unlink(missing_ok=True)
         if self.attempt(self.build).result != PASSED:
             return False
         self.mark.parent.mkdir(exist_ok=True)
-        self.mark.write_text(sources)
+        self.mark.write_text(self.build_stamp())
         return True
 
     def seed_for(self, step: Step) -> int:
@@ -101,7 +108,7 @@ class Run:
 
     def attempt(self, step: Step) -> Attempt:
         begun = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%S.%fZ")
-        attempt = Attempt(step.name, begun, sources_of(self.checkout), self.seed_for(step))
+        attempt = Attempt(step.name, begun, self.sources, self.seed_for(step))
         log = self.journal.log_of(attempt)
         self.journal.store(attempt)
         say(f"{time.strftime('%H:%M')} {step.name}: {log}")

@@ -88,9 +88,14 @@ class Step:
 
 def end_group(process: subprocess.Popen[bytes]) -> None:
     """Ends the command and all that it has started. Its scripts first get time to clean up."""
-    with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
-        os.killpg(process.pid, signal.SIGTERM)
-        process.wait(GRACE_S)
+    deadline_s = time.monotonic() + GRACE_S
+    was_running = process.returncode is None
     with contextlib.suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGTERM)
+        # The command may end before its children have cleaned up. Signal 0 fails once all have ended.
+        while was_running and time.monotonic() < deadline_s:
+            process.poll()
+            os.killpg(process.pid, 0)
+            time.sleep(POLL_S)
         os.killpg(process.pid, signal.SIGKILL)
     process.wait()

@@ -147,6 +147,17 @@ class Runner(unittest.TestCase):
         self.long("--list")
         self.assertIn("0 of 3", self.output)
 
+    def test_steps_that_were_planned_for_one_commit_do_not_pass_for_the_next(self) -> None:
+        self.script("one/a", "git -c user.name=test -c user.email=test@example.com commit --allow-empty -m second")
+        self.assertEqual(self.long(), (1, ["build", "one/a"]))
+        self.assertRegex(self.output, "(?s)the sources have changed.*0 of 3")
+
+    def test_the_build_is_repeated_after_a_visit_to_other_sources(self) -> None:
+        self.long("one")
+        self.commit("second")
+        self.git("checkout", "HEAD~")
+        self.assertEqual(self.long(), (0, ["build", "two/c"]))
+
     def test_a_signal_ends_the_step_with_its_processes(self) -> None:
         process, sleeper = self.start_hanging("one/b")
         process.terminate()
@@ -155,6 +166,11 @@ class Runner(unittest.TestCase):
         state = Path(f"/proc/{sleeper}/cmdline")
         self.assertFalse(state.exists() and state.read_bytes())
         self.assertEqual(self.long(), (0, ["one/b", "two/c"]))
+
+    def test_the_children_of_an_interrupted_step_get_time_to_clean_up(self) -> None:
+        self.script("one/a", "(trap 'sleep 0.3; touch ../cleaned; exit' TERM; kill $PPID; while :; do sleep 0.02; done) & wait")
+        self.assertEqual(self.long("one/a")[0], 130)
+        self.assertTrue((self.folder / "cleaned").exists())
 
     def test_a_killed_run_leaves_its_step_as_interrupted(self) -> None:
         process, sleeper = self.start_hanging("one/b")
