@@ -30,6 +30,7 @@ public final class Networks implements AutoCloseable {
 
     private final String bridge = "ott" + ProcessHandle.current().pid() % 1_000_000 + "x" + CREATED.getAndIncrement();
     private final int count;
+    private final Thread deleteAtExit = new Thread(this::deleteAll, "delete-networks");
 
     private Networks(int count) {
         this.count = count;
@@ -56,6 +57,7 @@ public final class Networks implements AutoCloseable {
     }
 
     private void open() {
+        Runtime.getRuntime().addShutdownHook(deleteAtExit);
         run("ip", "link", "add", bridge, "type", "bridge");
         run("ip", "address", "add", OWN_ADDRESS + "/24", "dev", bridge);
         run("ip", "link", "set", bridge, "up");
@@ -125,9 +127,14 @@ public final class Networks implements AutoCloseable {
         }
     }
 
-    /** Deletes the namespaces and the bridge, as far as they exist: a start may have failed halfway. */
     @Override
     public void close() {
+        deleteAll();
+        Runtime.getRuntime().removeShutdownHook(deleteAtExit);
+    }
+
+    /** Deletes the namespaces and the bridge, as far as they exist: a start may have failed halfway. */
+    private void deleteAll() {
         for (int id = 1; id <= count; id++) {
             delete("ip", "netns", "delete", name(id));
         }
