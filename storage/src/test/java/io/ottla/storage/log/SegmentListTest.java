@@ -1,9 +1,11 @@
 package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
@@ -25,6 +27,7 @@ class SegmentListTest {
         RETENTION,
         COMPACTION,
         TRUNCATION,
+        CUT,
         RESTART
     }
 
@@ -120,6 +123,65 @@ class SegmentListTest {
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(lost, lost + 1));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void theSegmentOfAnInterruptedCutIsMissed(long lost) throws IOException {
+        for (int step = 1; ; step++) {
+            LogTestBed bed = withThreeSegmentsOfTwoRecords();
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.crashIn(disk.operations() + step);
+            assertThatThrownBy(() -> cutAt(lost + 1, bed)).isInstanceOf(SimulatedCrash.class);
+            bed.disk = disk.afterKill();
+            if (!bed.names().contains(SegmentFileName.of(lost + 2, SegmentFileName.Kind.LOG))) {
+                return;
+            }
+            lose(lost, bed);
+
+            assertThat(damageOf(bed)).as("step %d", step).containsExactly(new OffsetRange(lost, lost + 2));
+        }
+    }
+
+    @Test
+    void aSegmentThatIsLostRightAfterItWasClosedIsMissed() throws IOException {
+        LogTestBed bed = withFourSegments(1);
+        bed.log.roll(bed.nowMs);
+        bed.disk = bed.simulatedDisk().afterKill();
+        lose(3, bed);
+
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(3, 4));
+    }
+
+    /** The ledger gets the damage only when all logs are open. */
+    @Test
+    void aLostFirstSegmentIsMissedAgainAfterAnInterruptedStart() throws IOException {
+        LogTestBed bed = withFourSegments(1);
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.disk.delete(bed.folder.resolve(OwnFiles.LIST));
+        lose(0, bed);
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+
+        bed.disk = bed.simulatedDisk().afterPowerLoss();
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+    }
+
+    private static void cutAt(long offset, LogTestBed bed) {
+        CutTask task = bed.log.cuts().begin(offset, CutFile.Reason.DIVERGED, bed.nowMs);
+        task.run(bed.disk);
+        bed.log.cuts().finish(task, bed.nowMs);
+    }
+
+    private static LogTestBed withThreeSegmentsOfTwoRecords() {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        for (int i = 0; i < 3; i++) {
+            bed.log.roll(bed.nowMs);
+            bed.append(bed.keyed("key", "value"));
+            bed.append(bed.keyed("key", "value"));
+        }
+        bed.log.flushes().flushAll();
+        return bed;
+    }
+
     private static void lose(long baseOffset, LogTestBed bed) throws IOException {
         for (String name : bed.names()) {
             if (name.startsWith("%020d".formatted(baseOffset))) {
@@ -150,6 +212,7 @@ class SegmentListTest {
                 }
                 case COMPACTION -> bed.compact();
                 case TRUNCATION -> bed.log.truncateTo(1, bed.nowMs);
+                case CUT -> cutAt(2, bed);
                 case RESTART -> bed.log.truncateFullyAndStartAt(9, bed.nowMs);
             }
             bed.log.write();

@@ -163,7 +163,8 @@ public final class LogCuts {
         guard.run("truncating", () -> {
             cutter.truncation.dropEmptyEnd(nowMs);
             if (!task.pieces().isEmpty()) {
-                log.ownFiles.beforeCut(task.pieces().getFirst().baseOffset());
+                CutTask.Piece first = task.pieces().getFirst();
+                log.ownFiles.beforeCut(first.baseOffset(), first.position());
             }
             for (CutTask.Piece piece : task.pieces().reversed()) {
                 keep(task, piece);

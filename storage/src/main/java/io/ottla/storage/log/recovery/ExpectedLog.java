@@ -18,6 +18,11 @@ public record ExpectedLog(
         SEGMENT_LIST,
         /** The log's start, which a broker without such lists has stored at its clean stop. */
         STORED_START,
+        /**
+         * The mark of the first segment alone, in a folder whose last run is in doubt. An outdated mark costs a repair,
+         * while a loss that passes for retention spreads to all replicas.
+         */
+        FIRST_SEGMENT,
         NONE
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.state.FirstSegmentMark;
 import io.ottla.storage.log.state.OwnFiles;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
@@ -24,6 +25,7 @@ record FolderFacts(
         boolean hasOtherReplicas,
         ExpectedLog expected,
         OwnFiles.SegmentList list,
+        boolean hasUnusableList,
         LeftoverFiles.Remains files,
         long markedStartOffset,
         long markedFirstSegment,
@@ -39,13 +41,15 @@ record FolderFacts(
         }
         boolean isKept = expected.evidence() == Evidence.SEGMENT_LIST;
         var list = OwnFiles.takeList(disk, request.folder(), all, isKept);
-        long firstSegment = FirstSegmentMark.take(disk, request.folder(), all, isKept);
+        boolean isMarkKept = isKept || expected.evidence() == Evidence.FIRST_SEGMENT;
+        long firstSegment = FirstSegmentMark.take(disk, request.folder(), all, isMarkKept);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);
         return new FolderFacts(
                 request,
                 ofReplica.isPresent(),
                 expected,
                 list,
+                list.isEmpty() && all.contains(OwnFiles.LIST),
                 files,
                 OwnFiles.markedStartIn(all),
                 firstSegment,
@@ -69,6 +73,14 @@ record FolderFacts(
                 .map(SegmentFileName::baseOffset)
                 .sorted()
                 .toList();
+    }
+
+    /** True if the list and the mark fit these segments. Release 1.0.0 keeps only the list up to date. */
+    boolean isListed(Segments segments) {
+        boolean fitsMark = markedFirstSegment == FirstSegmentMark.NONE
+                ? segments.count() == 1
+                : markedFirstSegment == segments.first().baseOffset();
+        return fitsMark && list.isUpToDate(segments);
     }
 
     /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
@@ -128,12 +140,9 @@ record FolderFacts(
     /** True if the list or index files tell of more records before the next segment. */
     boolean tellsOfMore(LogSegment segment, long nextBaseOffset) {
         long from = segment.baseOffset();
-        // A segment that is off the list was about to be removed. Its bytes must not make up for those of a lost one.
-        long listedBytes = list.sizes().containsKey(from) ? 0 : segment.sizeBytes();
-        for (int sizeBytes : list.sizes().subMap(from, nextBaseOffset).values()) {
-            listedBytes += sizeBytes;
-        }
         boolean hasVanished = !files.vanished().subSet(from, nextBaseOffset).isEmpty();
-        return hasVanished || segment.sizeBytes() < listedBytes;
+        // The last listed segment has no size, so only its name shows its loss.
+        boolean listsAnother = !list.sizes().subMap(from + 1, nextBaseOffset).isEmpty();
+        return hasVanished || listsAnother || segment.sizeBytes() < list.sizes().getOrDefault(from, 0);
     }
 }

@@ -171,6 +171,7 @@ public final class LogRecovery {
         Optional<Loss.Case> lostStart = Loss.ofStart(folder, baseOffsets.isEmpty() ? 0 : baseOffsets.getFirst());
         if (lostStart.isPresent()) {
             actOn(lostStart.get());
+            folder.list().storeLost(lostStart.get().from(), disk, request.folder());
             addEmptySegment(lostStart.get().from());
             disk.forceDirectory(request.folder());
         }
@@ -457,7 +458,7 @@ public final class LogRecovery {
                 producers.snapshotOffsets(),
                 folder.files().cutFiles(),
                 !repaired && !epochs.haveChanged(),
-                folder.list().isUpToDate(segments),
+                folder.isListed(segments),
                 folder.markedStartOffset(),
                 folder.markedFirstSegment(),
                 folder.gapSource(),

@@ -65,8 +65,9 @@ enum Loss {
         // Index files show a loss even if the list is lost, too.
         long indexed = folder.files().vanished().stream().findFirst().orElse(first);
         boolean isExact = folder.expected().evidence() == ExpectedLog.Evidence.STORED_START && !request.isTiered();
-        // Release 1.0.0 keeps the list, but leaves the mark behind. A tiered log has a mark of its start.
-        boolean needsMark = folder.list().sizes().isEmpty() && !request.isTiered();
+        // Release 1.0.0 keeps the list, but leaves the mark behind. The stored start makes up for that, except in
+        // a tiered log. There, a missing list means that local retention has left one segment.
+        boolean needsMark = folder.list().sizes().isEmpty() && (!request.isTiered() || folder.hasUnusableList());
         long marked = Math.max(stored, folder.markedFirstSegment());
         return Stream.of(
                         new Case("the mark names an earlier segment", needsMark, marked, first, MISSING, NONE),

@@ -85,6 +85,33 @@ public final class OwnFiles {
             abortedChecksums.keySet().removeIf(offset -> offset >= firstOffset && offset <= lastOffset);
         }
 
+        /**
+         * Lists a lost segment, before an empty one takes its place. If the broker ends before the ledger has the
+         * damage, the next start finds that segment too short.
+         */
+        public void storeLost(long baseOffset, Disk disk, Path folder) throws IOException {
+            if (sizes.getOrDefault(baseOffset, 0) > 0) {
+                return;
+            }
+            sizes.put(baseOffset, 1);
+            try {
+                AtomicFile.replace(disk, folder.resolve(LIST), SealedText.format(lines()));
+            } catch (ShortageException shortage) {
+                overwriteList(disk, folder.resolve(LIST), SealedText.format(lines()));
+            }
+        }
+
+        private List<String> lines() {
+            List<String> lines = new ArrayList<>();
+            sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
+            abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
+            return lines;
+        }
+
+        public boolean isEmpty() {
+            return sizes.isEmpty() && abortedChecksums.isEmpty();
+        }
+
         public boolean isUpToDate(Segments segments) {
             SegmentList due = of(segments);
             return sizes.equals(due.sizes) && abortedChecksums.equals(due.abortedChecksums);
@@ -156,19 +183,22 @@ public final class OwnFiles {
 
     /** Lists the segments that remain. Call this before the files of removed segments are deleted. */
     public void beforeRemoval() throws IOException {
-        listMeanwhile(firstToMark(), list -> {});
+        listMeanwhile(list -> {});
     }
 
-    /** Takes the segments from {@code baseOffset} on off the list. Call this before their files change. */
-    public void beforeCut(long baseOffset) throws IOException {
-        long first = firstToMark();
-        listMeanwhile(
-                first < baseOffset ? first : FirstSegmentMark.NONE, list -> list.remove(baseOffset, Long.MAX_VALUE));
+    /** Lists what a cut at this position of a segment leaves. Call this before the files change. */
+    public void beforeCut(long baseOffset, int position) throws IOException {
+        listMeanwhile(list -> {
+            list.remove(baseOffset, Long.MAX_VALUE);
+            if (position > 0) {
+                list.sizes.put(baseOffset, 0);
+            }
+        });
     }
 
     /** Lists only what holds both before and after {@code cleaned} replaces the {@code old} segments. */
     public void beforeSwap(List<LogSegment> old, SegmentFacts cleaned) throws IOException {
-        listMeanwhile(firstToMark(), list -> {
+        listMeanwhile(list -> {
             list.remove(cleaned.baseOffset(), old.getLast().baseOffset());
             list.sizes.put(
                     cleaned.baseOffset(),
@@ -177,7 +207,7 @@ public final class OwnFiles {
     }
 
     /** Writes a list that serves until {@link #afterChange()}. */
-    private void listMeanwhile(long first, Consumer<SegmentList> change) throws IOException {
+    private void listMeanwhile(Consumer<SegmentList> change) throws IOException {
         awaitListing();
         listedSegments = 0;
         SegmentList list = SegmentList.empty();
@@ -187,7 +217,7 @@ public final class OwnFiles {
             list.abortedChecksums.remove(log.segments.active().baseOffset());
             change.accept(list);
         }
-        writeList(list, first);
+        writeList(list, firstToMark());
     }
 
     private void awaitListing() throws IOException {
@@ -236,9 +266,7 @@ public final class OwnFiles {
         if (firstSegment.exists() || !list.sizes.isEmpty()) {
             firstSegment.moveTo(first);
         }
-        List<String> lines = new ArrayList<>();
-        list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
-        list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
+        List<String> lines = list.lines();
         Disk disk = log.environment.disk();
         Path path = log.folder.resolve(LIST);
         if (lines.isEmpty()) {

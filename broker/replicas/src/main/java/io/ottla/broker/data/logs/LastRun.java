@@ -72,10 +72,12 @@ enum LastRun {
     ExpectedLog.Evidence evidenceFor(FoundPartition log) {
         return switch (this) {
             case STOPPED, KILLED, CRASHED -> ExpectedLog.Evidence.SEGMENT_LIST;
-            case OFFLINE, FOREIGN, UNKNOWN, OUTDATED ->
-                log.dir().cleanShutdown() && log.hasStoredStart()
-                        ? ExpectedLog.Evidence.STORED_START
-                        : ExpectedLog.Evidence.NONE;
+            case OFFLINE, UNKNOWN, OUTDATED -> storedStartOr(ExpectedLog.Evidence.FIRST_SEGMENT, log);
+            case FOREIGN -> storedStartOr(ExpectedLog.Evidence.NONE, log);
         };
+    }
+
+    private static ExpectedLog.Evidence storedStartOr(ExpectedLog.Evidence weaker, FoundPartition log) {
+        return log.dir().cleanShutdown() && log.hasStoredStart() ? ExpectedLog.Evidence.STORED_START : weaker;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.LogLines;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
@@ -66,6 +67,8 @@ class LossTableTest {
         start: within a lost segment | stop, start 1, lose 0                                 | 1-8 SURE [1 to 1] copies 1-1 gap 1-1          | 2-8 SURE gone 1-1
         tiered: in the bucket        | tier, stop, trust STORED_START, lose 0                | 0-8 SURE                                      | 0-8 SURE
         tiered: by the list          | tier, stop, lose 0                                    | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 0-8 SURE
+        tiered: by the mark          | tier, empty segment-list, lose 0                      | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 0-8 SURE
+        tiered: mark left by 1.0.0   | tier, delete segment-list, lose 0, lose 2, lose 4     | 0-8 SURE                                      | 0-8 SURE
         tiered: marked start         | tier, trust NONE, lose 0, mark 1                      | 1-8 SURE                                      | 1-8 SURE
         tiered: mark above the disk  | tier, trust NONE, lose 0, mark 3                      | 2-8 SURE                                      | 2-8 SURE
         tiered: first snapshot       | tier, stop, trust NONE, lose 0, lose 2.snapshot       | 0-8 SURE [2 to 2]                             | 0-8 SURE
@@ -153,6 +156,7 @@ class LossTableTest {
                     disk.open(FOLDER.resolve("log-start-" + value), Disk.Mode.CREATE)
                             .close();
                 case "delete" -> disk.delete(FOLDER.resolve(value));
+                case "empty" -> AtomicFile.replace(disk, FOLDER.resolve(value), ByteBuffer.allocate(0));
                 case "lose" -> lose(value);
                 case "tear" -> cut(value, 1);
                 case "shorten" -> cut(value, batch().remaining());

@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.dirs.StoppedFolder;
@@ -79,6 +80,40 @@ class LostSegmentsTest {
     }
 
     @Test
+    void aLostFirstSegmentShowsInAFolderThatHasMissedARun() throws IOException {
+        replica.registerOtherRun(BrokerRegistration.HEALING_FEATURE);
+        replica.losePower().deleteSegment(0).start();
+
+        assertDamageAt(0);
+    }
+
+    @Test
+    void aLostFirstSegmentShowsWithoutTheLedger() throws IOException {
+        replica.losePower().disk.delete(replica.ledger());
+        replica.deleteSegment(0).start();
+
+        assertDamageAt(0);
+    }
+
+    @Test
+    void anIdleLogOfAnEarlierReleaseGetsItsFirstSegmentMarked() throws IOException {
+        Path mark = replica.log().folder().resolve("first-segment-0");
+        replica.stop().disk.delete(mark);
+        replica.start().register();
+
+        assertThat(replica.disk.exists(mark)).isTrue();
+    }
+
+    @Test
+    void anIdleLogIsListedAfterKafka() throws IOException {
+        replica.registerOtherRun("group.version");
+        replica.stop().start().register();
+        replica.kill().deleteSegment(0).start();
+
+        assertDamageAt(0);
+    }
+
+    @Test
     void segmentsThatKafkaHasRemovedAreNoDamage() throws IOException {
         replica.registerOtherRun("group.version");
         replica.stop().deleteSegment(0);
@@ -100,7 +135,7 @@ class LostSegmentsTest {
     }
 
     @Test
-    void aMoveKeepsTheMark() {
+    void aMoveKeepsTheMark() throws IOException {
         replica.losePower().start().register();
         Path target = SimulatedBroker.DIRS.getLast();
         ReplicaMoves.Order order = new ReplicaMoves.Order(replica.log().partition(), target.toString());
@@ -108,6 +143,7 @@ class LostSegmentsTest {
         replica.broker.advance(1_000);
 
         assertThat(replica.log().folder().getParent()).isEqualTo(target);
+        assertThat(replica.disk.list(replica.log().folder())).contains("segment-list", "first-segment-0");
         assertThat(replica.trust()).isEqualTo(LogTrust.UNSURE);
         assertThat(replica.kill().start().log().health().condition())
                 .isEqualTo(new LogCondition(LogTrust.UNSURE, List.of()));
