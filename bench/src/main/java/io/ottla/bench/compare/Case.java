@@ -2,6 +2,7 @@ package io.ottla.bench.compare;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,8 +13,9 @@ import java.util.Set;
  * @param step how it is measured
  * @param rows the measures that the table shows. The file of raw values has all measures
  * @param roles the brokers on which it is measured, if the run has them
+ * @param base the name of the same case with fewer cores or nodes
  */
-record Case(String name, When when, Step step, List<Row> rows, Set<Role> roles) {
+record Case(String name, When when, Step step, List<Row> rows, Set<Role> roles, Optional<String> base) {
     /** The runs that include a case. */
     enum When {
         /** Quick runs and full runs. */
@@ -26,16 +28,26 @@ record Case(String name, When when, Step step, List<Row> rows, Set<Role> roles) 
 
     /** A case for all brokers. */
     Case(String name, When when, Step step, List<Row> rows) {
-        this(name, when, step, rows, EnumSet.allOf(Role.class));
+        this(name, when, step, rows, EnumSet.allOf(Role.class), Optional.empty());
     }
 
     Case without(Role role) {
         Set<Role> fewer = EnumSet.copyOf(roles);
         fewer.remove(role);
-        return new Case(name, when, step, rows, fewer);
+        return new Case(name, when, step, rows, fewer, base);
     }
 
     boolean isFor(Role role) {
         return roles.contains(role);
+    }
+
+    Case grownFrom(String baseName) {
+        return new Case(name, when, step, rows, roles, Optional.of(baseName));
+    }
+
+    /** A copy for brokers that see these cores, in a run that begins with {@code first}. */
+    Case seeing(Cores cores, Cores first) {
+        Optional<String> plainBase = cores.equals(first) ? base : Optional.of(name);
+        return new Case(cores.name(name), when, step, rows, roles, plainBase.map(first::name));
     }
 }

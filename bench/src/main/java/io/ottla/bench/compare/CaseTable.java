@@ -8,6 +8,7 @@ import static io.ottla.bench.compare.Loads.checkingAll;
 import static io.ottla.bench.compare.Loads.load;
 import static io.ottla.bench.compare.Loads.onCluster;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -245,6 +246,13 @@ final class CaseTable {
                     CPU_REQUEST,
                     REQUESTS));
 
+    private static final Case IDLE_OF_THREE = idleNode("idle node of three", 3, Row.of(Measure.CPU_CORES, 1 / 3.0));
+    private static final Case IDLE_OF_TWELVE =
+            idleNode("idle node of twelve", 12, Row.of(Measure.CPU_CORES)).grownFrom(IDLE_OF_THREE.name());
+
+    /** A round trip. */
+    private static final Duration BETWEEN_ZONES = Duration.ofMillis(2);
+
     /** Without Kafka, which keeps a file open for each partition. */
     private static final Family VERY_MANY = family(
                     "Very many partitions",
@@ -303,6 +311,10 @@ final class CaseTable {
             PARTITIONS,
             CLUSTER,
             LARGE_CLUSTER,
+            alone("Three idle nodes with 200 replicas each", IDLE_OF_THREE),
+            alone("Twelve idle nodes with 200 replicas each", IDLE_OF_TWELVE),
+            alone("Three nodes with TLS, batches of 16 KB, two groups", rates("no delay", Duration.ZERO)),
+            alone("Three zones with TLS, batches of 16 KB, two groups", rates("2 ms apart", BETWEEN_ZONES)),
             UPKEEP,
             GROUPS,
             VERY_MANY,
@@ -354,6 +366,37 @@ final class CaseTable {
 
     private static Row[] manyPartitions() {
         return new Row[] {CREATED, CPU_REQUEST, REQUESTS, PARTITION_MEMORY, MEMORY, RESTARTED, RECOVERED};
+    }
+
+    private static Case idleNode(String name, int nodes, Row cpu) {
+        return of(
+                name,
+                BY_NAME,
+                new IdleNodeStep(nodes),
+                cpu,
+                Row.of(Measure.BUSIEST_CORES),
+                Row.of(Measure.RESIDENT_MIB),
+                Row.of(Measure.SOCKETS),
+                Row.of(Measure.THREADS));
+    }
+
+    private static Case[] rates(String distance, Duration roundTrip) {
+        String highest = "highest rate, " + distance;
+        String given = "given rate, " + distance;
+        return new Case[] {
+            of(highest, BY_NAME, RateSteps.highest(highest, roundTrip), carried(Row.of(Measure.MB_PER_S, 5))),
+            of(given, BY_NAME, RateSteps.given(given, roundTrip), carried(Row.of(Measure.MB_PER_S)))
+        };
+    }
+
+    private static Row[] carried(Row rate) {
+        return new Row[] {
+            rate, CPU_MB, P50_STOCK, P99_STOCK, Row.of(Measure.COMPILER_CORES), Row.of(Measure.GENERATOR_CORES)
+        };
+    }
+
+    private static Family alone(String name, Case... cases) {
+        return new Family(name, 3, List.of(List.of(cases)), Family.Order.ALONE, Cores.REAL);
     }
 
     private static Family family(String name, int rounds, Case... cases) {

@@ -1,23 +1,31 @@
 package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
+import io.ottla.bench.relay.Relay;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.FreePorts;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /**
- * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. Each node is a broker and a
- * controller in a process of its own. {@link #close} ends the nodes and deletes their folders. For use by one thread.
+ * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. Each node is a broker in a process of its own,
+ * and the first three are controllers too. {@link #close} ends the nodes and deletes their folders. For use by one thread.
  */
-final class Cluster implements AutoCloseable {
+final class Cluster implements Closeable {
     static final int SIZE = 3;
+
+    /** A listener that the nodes get if their settings name it as {@code inter.broker.listener.name}. */
+    static final String BETWEEN_NODES = "NODES";
+
+    private static final int CONTROLLERS_MAX = 3;
 
     private static final String CLUSTER_ID = "YmVuY2gtdGhyZWUtbm9kZQ";
 
@@ -43,33 +51,59 @@ final class Cluster implements AutoCloseable {
 
     static Cluster create(Contestant contestant, Path parent, int size, Map<String, String> more, NodeSecurity security)
             throws IOException {
+        return create(contestant, parent, size, more, security, Optional.empty());
+    }
+
+    /** @param relay carries the connections to the controllers and to {@link #BETWEEN_NODES} */
+    static Cluster create(
+            Contestant contestant,
+            Path parent,
+            int size,
+            Map<String, String> more,
+            NodeSecurity security,
+            Optional<Relay> relay)
+            throws IOException {
         List<TargetSettings> alone = new ArrayList<>();
+        List<String> voters = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
-            alone.add(Brokers.settings(parent, more)
-                    .with("node.id", Integer.toString(id))
-                    .with("process.roles", "broker,controller")
+            TargetSettings node = security.secure(Brokers.settings(parent, more));
+            String client = security.protocol() + "://" + node.host() + ":" + node.port();
+            node = node.with("node.id", Integer.toString(id))
+                    .with("process.roles", "broker")
                     .with("controller.listener.names", "CONTROLLER")
-                    .with("min.insync.replicas", "2"));
+                    .with("min.insync.replicas", "2")
+                    .with("listeners", client)
+                    .with("advertised.listeners", client)
+                    .with("log.dirs", node.dataFolder().toString());
+            if (BETWEEN_NODES.equals(node.properties().get("inter.broker.listener.name"))) {
+                int port = FreePorts.pick();
+                node = listening(node, BETWEEN_NODES, port, portTo(port, relay));
+            }
+            if (id <= CONTROLLERS_MAX) {
+                int advertisedPort = portTo(node.controllerPort(), relay);
+                node = listening(node, "CONTROLLER", node.controllerPort(), advertisedPort)
+                        .with("process.roles", "broker,controller");
+                voters.add(id + "@" + node.host() + ":" + advertisedPort);
+            }
+            alone.add(node);
         }
-        String voters = alone.stream()
-                .map(node -> node.properties().get("node.id") + "@" + controller(node))
-                .collect(Collectors.joining(","));
         List<Brokers.Started> nodes = new ArrayList<>();
         for (TargetSettings node : alone) {
-            String client = security.protocol() + "://" + node.host() + ":" + node.port();
-            TargetSettings settings = security.secure(node)
-                    .with("advertised.listeners", client)
-                    .with("controller.quorum.voters", voters)
-                    .with("listeners", client + ",CONTROLLER://" + controller(node))
-                    .with("log.dirs", node.dataFolder().toString());
+            TargetSettings settings = node.with("controller.quorum.voters", String.join(",", voters));
             format(contestant, settings, security);
             nodes.add(Brokers.create(contestant, settings));
         }
         return new Cluster(nodes);
     }
 
-    private static String controller(TargetSettings node) {
-        return node.host() + ":" + node.controllerPort();
+    private static int portTo(int port, Optional<Relay> relay) throws IOException {
+        return relay.isPresent() ? relay.get().portTo(port) : port;
+    }
+
+    private static TargetSettings listening(TargetSettings node, String listener, int port, int advertisedPort) {
+        String next = "," + listener + "://" + node.host() + ":";
+        return node.with("listeners", node.properties().get("listeners") + next + port)
+                .with("advertised.listeners", node.properties().get("advertised.listeners") + next + advertisedPort);
     }
 
     private static void format(Contestant contestant, TargetSettings settings, NodeSecurity security)

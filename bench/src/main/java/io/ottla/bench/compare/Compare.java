@@ -7,12 +7,18 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The program {@code bench/compare}, which measures Ottla and Kafka side by side. */
 @Command(
@@ -20,6 +26,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Measures Ottla and Apache Kafka in turns, and writes a table of ratios and a chart.")
 public final class Compare implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
     @Option(names = "--quick", description = "a few cases, two short rounds: under 5 minutes")
     private boolean quick;
 
@@ -41,6 +50,39 @@ public final class Compare implements Callable<Integer> {
             paramLabel = "FOLDER",
             description = "another installation of Ottla, or a checkout that is built, which takes turns too")
     private Path former;
+
+    @Option(names = "--ottla", paramLabel = "FOLDER", description = "the Ottla to measure, instead of this checkout's")
+    private Path ottla;
+
+    @Option(names = "--targets", split = ",", description = "only these of kafka, former and ottla")
+    private List<String> targets = List.of();
+
+    @Option(
+            names = "--cores",
+            split = ",",
+            description = "the cores that the brokers' JVMs see. With a list, such as 2,64, a case runs with each")
+    private List<Integer> cores = List.of();
+
+    @Option(names = "--warm-up", description = "seconds of warming up, instead of a case's own")
+    private Double warmUp;
+
+    @Option(names = "--seconds", description = "seconds of a measurement, instead of a case's own")
+    private Double seconds;
+
+    @Option(
+            names = "--rate",
+            description =
+                    "MB/s of \"given rate\", and the first that \"highest rate\" tries; ${DEFAULT-VALUE} by default")
+    private double rate = Choices.USUAL.megabytesPerSecond();
+
+    @Option(
+            names = "--profile",
+            paramLabel = "FOLDER",
+            description = "writes profiles of a node there: for \"given rate\", \"idle node\" and production at a rate")
+    private Path profiles;
+
+    @Option(names = "--rough", description = "neither measures the limits nor fills free memory, which saves a minute")
+    private boolean rough;
 
     @Option(names = "--trial", description = "shortens the cases, to see that they work. The figures mean nothing")
     private boolean trial;
@@ -68,6 +110,7 @@ public final class Compare implements Callable<Integer> {
         if (manual && (quick || all || !caseNames.isEmpty())) {
             throw new IllegalArgumentException("--manual has its own cases; leave out --quick, --all and --case");
         }
+        require(cores.stream().allMatch(count -> count > 0), "--cores needs positive numbers");
         List<Family> families = manual ? CaseTable.MANUAL : Selection.of(CaseTable.FAMILIES, quick, caseNames);
         if (list) {
             print(quick || manual || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
@@ -77,18 +120,50 @@ public final class Compare implements Callable<Integer> {
         if (quick) {
             families = List.of(Selection.together("A few of each", families, scale.rounds()));
         }
+        List<Cores> seen = cores.isEmpty()
+                ? List.of(Cores.REAL)
+                : cores.stream().distinct().map(Cores::of).toList();
+        families = families.stream()
+                .flatMap(family -> family.seeing(seen).stream())
+                .toList();
         String name = ZonedDateTime.now(ZoneId.systemDefault())
                         .format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT))
                 + (trial ? "-trial" : quick ? "-quick" : "");
         Path target = Installation.root().resolve("bench/results").resolve(name);
-        new Comparison(families, contestants(), scale.atMost(rounds), folder, target, System.out).run();
+        new Comparison(families, contestants(), scale.atMost(rounds).with(choices()), folder, target, System.out).run();
         return 0;
     }
 
+    private Choices choices() {
+        require(warmUp == null || warmUp >= 0, "--warm-up needs 0 or more");
+        require(seconds == null || seconds >= 0.1, "--seconds needs 0.1 or more");
+        require(rate >= RateSearch.LOWEST_RATE, "--rate needs 1 or more");
+        return new Choices(
+                Optional.ofNullable(warmUp).map(Scale::duration),
+                Optional.ofNullable(seconds).map(Scale::duration),
+                rate,
+                Optional.ofNullable(profiles),
+                rough);
+    }
+
     private List<Contestant> contestants() {
-        Contestant kafka = Contestant.of(TargetKind.REFERENCE);
-        Contestant ottla = Contestant.of(TargetKind.OTTLA);
-        return former == null ? List.of(kafka, ottla) : List.of(kafka, Contestant.former(former), ottla);
+        Map<String, Contestant> byName = new LinkedHashMap<>();
+        byName.put("kafka", Contestant.of(TargetKind.REFERENCE));
+        if (former != null) {
+            byName.put("former", Contestant.former(former));
+        }
+        byName.put("ottla", ottla == null ? Contestant.of(TargetKind.OTTLA) : Contestant.installed(Role.OTTLA, ottla));
+        require(byName.keySet().containsAll(targets), "--targets takes kafka, ottla, and with --former also former");
+        if (!targets.isEmpty()) {
+            byName.keySet().retainAll(targets);
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private void require(boolean holds, String message) {
+        if (!holds) {
+            throw new ParameterException(spec.commandLine(), message);
+        }
     }
 
     private static void print(List<Family> families) {

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs benchmark cases on each {@link Contestant} in turn. A {@link Family} has the cases that are measured together. The
@@ -34,7 +35,7 @@ final class Comparison {
             .truncatedTo(ChronoUnit.MINUTES)
             .toString()
             .replace('T', ' ');
-    private Limits limits;
+    private Optional<Limits> limits = Optional.empty();
 
     /**
      * @param contestants in the order of their turns
@@ -57,23 +58,43 @@ final class Comparison {
     }
 
     void run() throws IOException, InterruptedException {
-        for (Contestant contestant : contestants) {
-            contestant.prepare();
+        if (!scale.isTrial()) {
+            for (Contestant contestant : contestants) {
+                contestant.prepare();
+            }
         }
         try (FullMemory memory = new FullMemory(parent)) {
-            limits = Limits.measure(parent, memory);
-            out.println(limits);
+            if (showsLimits()) {
+                limits = Optional.of(Limits.measure(parent, memory));
+                limits.ifPresent(out::println);
+            }
             for (Family family : families) {
-                take(family, memory);
+                List<List<Contestant>> groups = switch (family.order()) {
+                    case IN_TURNS -> List.of(contestants);
+                    case ALONE -> contestants.stream().map(List::of).toList();
+                };
+                for (List<Contestant> together : groups) {
+                    take(family, together, memory);
+                }
             }
         }
         out.println(table());
         out.println("results written to " + target);
     }
 
-    private void take(Family family, FullMemory memory) throws IOException, InterruptedException {
-        List<Turn> turns = contestants.stream()
-                .map(contestant -> new Turn(contestant, scale, results, parent, memory))
+    private boolean showsLimits() {
+        return !scale.choices().isRough()
+                && families.stream()
+                        .flatMap(family -> family.cases().stream())
+                        .flatMap(one -> one.rows().stream())
+                        .anyMatch(row -> row.work().isPresent());
+    }
+
+    private void take(Family family, List<Contestant> together, FullMemory memory)
+            throws IOException, InterruptedException {
+        List<Turn> turns = together.stream()
+                .map(contestant ->
+                        new Turn(new Contestant.Seeing(contestant, family.cores()), scale, results, parent, memory))
                 .toList();
         try {
             for (int stage = 0; stage < family.stages().size(); stage++) {
@@ -160,11 +181,19 @@ final class Comparison {
     }
 
     private String heading() throws IOException {
-        return "Started " + startedAt + ", took " + elapsed() + ". " + Machine.describe() + ". " + limits + "\n";
+        return "Started " + startedAt + ", took " + elapsed() + ". " + Machine.describe() + "."
+                + scale.choices()
+                        .warmUp()
+                        .map(time -> " Warm-up: " + time.toMillis() / 1e3 + " s.")
+                        .orElse("")
+                + scale.choices()
+                        .measured()
+                        .map(time -> " A measurement: " + time.toMillis() / 1e3 + " s.")
+                        .orElse("") + limits.map(known -> " " + known).orElse("") + "\n";
     }
 
     private String table() {
-        return MarkdownTable.of(families, results, limits);
+        return MarkdownTable.of(families, results, limits) + GrowthTable.of(families, results);
     }
 
     private String elapsed() {

@@ -26,9 +26,13 @@ sealed interface Contestant {
 
     /** @param folder an unpacked distribution of Ottla, or a checkout that is built */
     static Contestant former(Path folder) {
+        return installed(Role.FORMER, folder);
+    }
+
+    static Contestant installed(Role role, Path folder) {
         return Stream.of(folder, folder.resolve("broker/target/ottla"))
                 .filter(home -> Files.isDirectory(home.resolve("lib")))
-                .map(home -> new Ottla(Role.FORMER, home.toAbsolutePath()))
+                .map(home -> new Ottla(role, home.toAbsolutePath()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         folder + " is neither an installation of Ottla nor a checkout that is built"));
@@ -97,6 +101,34 @@ sealed interface Contestant {
         @Override
         public Target create(TargetSettings settings) {
             return new OttlaProcess(settings, home);
+        }
+    }
+
+    /** A broker whose nodes see these cores. */
+    record Seeing(Contestant broker, Cores cores) implements Contestant {
+        @Override
+        public Role role() {
+            return broker.role();
+        }
+
+        @Override
+        public TargetKind kind() {
+            return broker.kind();
+        }
+
+        @Override
+        public void prepare() throws IOException {
+            broker.prepare();
+        }
+
+        @Override
+        public void format(Path properties, String clusterId, List<String> options) throws IOException {
+            broker.format(properties, clusterId, options);
+        }
+
+        @Override
+        public Target create(TargetSettings settings) {
+            return broker.create(cores.shownTo(settings));
         }
     }
 }

@@ -44,7 +44,7 @@ final class Loads {
     static Step atRate(double partOfReference, String maximumCase, String options) {
         check(options);
         return turn -> {
-            double most = turn.results().first(maximumCase, Role.REFERENCE, Measure.REQUESTS_PER_S);
+            double most = turn.results().first(turn.caseName(maximumCase), Role.REFERENCE, Measure.REQUESTS_PER_S);
             return values(turn.load(options + " --rate " + Math.round(most * partOfReference)));
         };
     }

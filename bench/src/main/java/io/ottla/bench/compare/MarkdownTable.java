@@ -11,15 +11,15 @@ import java.util.Optional;
  */
 final class MarkdownTable {
     private final Results results;
-    private final Limits limits;
+    private final Optional<Limits> limits;
     private final StringBuilder text = new StringBuilder();
 
-    private MarkdownTable(Results results, Limits limits) {
+    private MarkdownTable(Results results, Optional<Limits> limits) {
         this.results = results;
         this.limits = limits;
     }
 
-    static String of(List<Family> families, Results results, Limits limits) {
+    static String of(List<Family> families, Results results, Optional<Limits> limits) {
         MarkdownTable table = new MarkdownTable(results, limits);
         for (Family family : families) {
             table.append(family.name(), family, Role.REFERENCE);
@@ -77,7 +77,10 @@ final class MarkdownTable {
     }
 
     private String limit(Row row) {
-        return row.work().map(work -> Ratio.value(work.limit(limits))).orElse("");
+        return row.work()
+                .flatMap(work -> limits.map(work::limit))
+                .map(Ratio::value)
+                .orElse("");
     }
 
     private static String verdict(Measure measure, double goal, double ratio) {

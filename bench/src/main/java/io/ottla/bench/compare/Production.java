@@ -1,10 +1,8 @@
 package io.ottla.bench.compare;
 
-import io.ottla.bench.proc.CompilerUsage;
-import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.bench.stock.Applications;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
@@ -15,7 +13,7 @@ import org.HdrHistogram.Histogram;
  */
 final class Production {
     private static final Duration FIRST_MINUTES = Duration.ofMinutes(2);
-    private static final Duration LEAD_IN = Duration.ofSeconds(5);
+    private static final int LEAD_IN_DIVISOR = 3;
     private static final Duration MEASURED = Duration.ofSeconds(15);
 
     /** A cluster that deviates more from the rate is falling behind, or is still catching up. */
@@ -32,9 +30,9 @@ final class Production {
             cluster.load(turn.scale().of(FIRST_MINUTES));
             Moment end = Moment.of(cluster);
             return Map.of(
-                    Measure.ALL_CPU_S, end.brokers.cpuMs() / 1e3,
-                    Measure.COMPILERS_S, end.compilersMs / 1e3,
-                    Measure.RESIDENT_PEAK_MIB, end.brokers.residentPeakKib() / 1024.0,
+                    Measure.ALL_CPU_S, end.usage.brokers().cpuMs() / 1e3,
+                    Measure.COMPILERS_S, end.usage.compilersMs() / 1e3,
+                    Measure.RESIDENT_PEAK_MIB, end.usage.brokers().residentPeakKib() / 1024.0,
                     Measure.P50_MS, end.latencyMs(50),
                     Measure.P99_MS, end.latencyMs(99));
         };
@@ -45,14 +43,14 @@ final class Production {
         return turn -> {
             ProductionCluster cluster = turn.warmProduction();
             Moment from = Moment.of(cluster);
-            Thread.sleep(turn.scale().of(MEASURED));
-            return Moment.of(cluster).usageSince(from);
+            Thread.sleep(turn.scale().measuredOr(MEASURED));
+            return Moment.of(cluster).usage.since(from.usage);
         };
     }
 
     /** Measures a warm cluster at a fixed rate. */
     static Step atRate(int recordsPerSecond) {
-        return turn -> measure(turn.warmProduction(), recordsPerSecond, turn.scale());
+        return turn -> measure(turn.warmProduction(), recordsPerSecond, turn);
     }
 
     /**
@@ -64,8 +62,8 @@ final class Production {
         return turn -> {
             ProductionCluster cluster = turn.warmProduction();
             cluster.grow(partitions);
-            Map<Measure, Double> values = measure(cluster, recordsPerSecond, turn.scale());
-            List<Double> usual = turn.results().all(usualCase, turn.role(), Measure.CPU_US_PER_RECORD);
+            Map<Measure, Double> values = measure(cluster, recordsPerSecond, turn);
+            List<Double> usual = turn.results().all(turn.caseName(usualCase), turn.role(), Measure.CPU_US_PER_RECORD);
             if (!usual.isEmpty()) {
                 values.put(Measure.CPU_WITH_PARTITIONS, values.get(Measure.CPU_US_PER_RECORD) / Results.median(usual));
             }
@@ -73,18 +71,23 @@ final class Production {
         };
     }
 
-    private static Map<Measure, Double> measure(ProductionCluster cluster, int recordsPerSecond, Scale scale)
-            throws InterruptedException {
+    private static Map<Measure, Double> measure(ProductionCluster cluster, int recordsPerSecond, Turn turn)
+            throws IOException, InterruptedException {
+        Scale scale = turn.scale();
+        Duration measured = scale.measuredOr(MEASURED);
         cluster.applications().send(recordsPerSecond);
         try {
-            Thread.sleep(scale.of(LEAD_IN));
+            Thread.sleep(measured.dividedBy(LEAD_IN_DIVISOR));
             Moment from = Moment.of(cluster);
-            Thread.sleep(scale.of(MEASURED));
+            Thread.sleep(measured);
             Moment to = Moment.of(cluster);
             if (Math.abs(to.rateSince(from) / recordsPerSecond - 1) > RATE_TOLERANCE * scale.divisor()) {
                 throw new IllegalStateException("the cluster took %.0f records a second instead of %d"
                         .formatted(to.rateSince(from), recordsPerSecond));
             }
+            String name = "production-" + recordsPerSecond + "-in-"
+                    + cluster.applications().partitions();
+            Profile.take(turn, name, cluster.pids(), measured, Thread::sleep);
             return to.costsSince(from);
         } finally {
             cluster.applications().finish();
@@ -92,34 +95,15 @@ final class Production {
     }
 
     /** @param latencyNanos of the records since the moment before */
-    record Moment(
-            long nanos, long records, Histogram latencyNanos, ProcessUsage brokers, long compilersMs, long clientsMs) {
+    record Moment(long records, Histogram latencyNanos, Usage usage) {
         static Moment of(ProductionCluster cluster) {
             Applications applications = cluster.applications();
-            return new Moment(
-                    System.nanoTime(),
-                    applications.acknowledged(),
-                    applications.takeLatencyNanos(),
-                    ProcessUsage.of(cluster.pids()),
-                    CompilerUsage.cpuMs(cluster.pids()),
-                    ProcessUsage.of(ProcessHandle.current().pid()).cpuMs());
+            return new Moment(applications.acknowledged(), applications.takeLatencyNanos(), Usage.of(cluster.pids()));
         }
 
-        /** CPU time and memory. */
-        Map<Measure, Double> usageSince(Moment from) {
-            double elapsedMs = (nanos - from.nanos) / NANOS_PER_MS;
-            double compilerCores = (compilersMs - from.compilersMs) / elapsedMs;
-            Map<Measure, Double> values = new EnumMap<>(Measure.class);
-            values.put(Measure.CPU_CORES, (brokers.cpuMs() - from.brokers.cpuMs()) / elapsedMs - compilerCores);
-            values.put(Measure.COMPILER_CORES, compilerCores);
-            values.put(Measure.GENERATOR_CORES, (clientsMs - from.clientsMs) / elapsedMs);
-            values.put(Measure.RESIDENT_MIB, brokers.residentKib() / 1024.0);
-            return values;
-        }
-
-        /** The {@linkplain #usageSince usage}, and the measures of records. */
+        /** The usage, and the measures of records. */
         Map<Measure, Double> costsSince(Moment from) {
-            Map<Measure, Double> values = usageSince(from);
+            Map<Measure, Double> values = usage.since(from.usage);
             values.put(Measure.RECORDS_PER_S, rateSince(from));
             values.put(Measure.CPU_US_PER_RECORD, values.get(Measure.CPU_CORES) * 1e6 / rateSince(from));
             values.put(Measure.P50_MS, latencyMs(50));
@@ -128,7 +112,7 @@ final class Production {
         }
 
         double rateSince(Moment from) {
-            return (records - from.records) * 1e9 / (nanos - from.nanos);
+            return (records - from.records) * 1e9 / (usage.nanos() - from.usage.nanos());
         }
 
         double latencyMs(double percentile) {

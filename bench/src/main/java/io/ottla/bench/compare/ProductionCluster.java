@@ -34,7 +34,7 @@ final class ProductionCluster implements AutoCloseable {
 
     ProductionCluster(Contestant contestant, Scale scale, Path parent) throws IOException {
         this.scale = scale;
-        loadUntilWarm = scale.of(WARM_AFTER);
+        loadUntilWarm = scale.warmUpOr(WARM_AFTER);
         folder = Files.createTempDirectory(parent, "ottla-bench");
         NodeSecurity security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(contestant.kind()))
                 .withoutClientCertificates()

@@ -56,7 +56,7 @@ final class TlsBroker {
         return settings.workFolder().resolve("certificates");
     }
 
-    private static void makeCertificates(Path folder) throws IOException {
+    static void makeCertificates(Path folder) throws IOException {
         new Launcher(Installation.ottlaHome())
                 .run(List.of("certificates", "--host", "127.0.0.1", "--output", folder.toString()));
     }

@@ -7,6 +7,7 @@ import io.ottla.bench.proc.FullMemory;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class Turn implements AutoCloseable {
     private static final long DELETED_WITHIN_NANOS = 10_000_000_000L;
     private static final long LOOK_EVERY_MS = 5;
 
-    private final Contestant contestant;
+    private final Contestant.Seeing contestant;
     private final Scale scale;
     private final Results results;
     private final Path parent;
@@ -44,8 +45,8 @@ final class Turn implements AutoCloseable {
     private final List<Brokers.Started> started = new ArrayList<>();
     private final Map<Setup, Target> prepared = new HashMap<>();
     private final Set<String> warmLoads = new HashSet<>();
+    private final Map<Class<?>, Closeable> kept = new HashMap<>();
     private Target shared;
-    private Cluster cluster;
     private ProductionCluster production;
 
     /** Starts a broker with settings or metadata of its own. */
@@ -53,7 +54,17 @@ final class Turn implements AutoCloseable {
         Target start(Turn turn) throws IOException, InterruptedException;
     }
 
-    Turn(Contestant contestant, Scale scale, Results results, Path parent, FullMemory memory) {
+    /** Makes nodes with folders below {@code parent}, and does not start them. */
+    interface Maker<T> {
+        T make(Path parent) throws IOException;
+    }
+
+    /** Starts nodes, and makes them ready for the first round. */
+    interface Starter<T> {
+        void start(T nodes) throws IOException, InterruptedException;
+    }
+
+    Turn(Contestant.Seeing contestant, Scale scale, Results results, Path parent, FullMemory memory) {
         this.contestant = contestant;
         this.scale = scale;
         this.results = results;
@@ -82,6 +93,17 @@ final class Turn implements AutoCloseable {
         return results;
     }
 
+    /** The name under which the results have a case of {@link CaseTable}. */
+    String caseName(String inTable) {
+        return contestant.cores().name(inTable);
+    }
+
+    void fillMemory() throws IOException {
+        if (!scale.choices().isRough()) {
+            memory.fill();
+        }
+    }
+
     /** The broker that the cases of the family share. */
     Target broker() throws IOException, InterruptedException {
         if (shared == null) {
@@ -103,11 +125,23 @@ final class Turn implements AutoCloseable {
 
     /** The cluster of three nodes that the cases of the family share. */
     Cluster cluster() throws IOException, InterruptedException {
-        if (cluster == null) {
-            cluster = Cluster.create(contestant, parent);
-            cluster.start();
+        return kept(Cluster.class, folder -> Cluster.create(contestant, folder), Cluster::start);
+    }
+
+    /** The nodes of this type that the cases of the family share. Nodes whose start fails are removed. */
+    <T extends Closeable> T kept(Class<T> type, Maker<T> maker, Starter<T> starter)
+            throws IOException, InterruptedException {
+        if (!kept.containsKey(type)) {
+            T nodes = maker.make(parent);
+            try {
+                starter.start(nodes);
+            } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
+                nodes.close();
+                throw e;
+            }
+            kept.put(type, nodes);
         }
-        return cluster;
+        return type.cast(kept.get(type));
     }
 
     /** Starts a new production cluster in place of the present one. If it is still cold after a round, it is removed. */
@@ -175,9 +209,9 @@ final class Turn implements AutoCloseable {
     LoadReport load(List<Target> nodes, String options) throws IOException, InterruptedException {
         warmUp(nodes, options);
         for (Target node : nodes) {
-            awaitDeletion(node);
+            awaitDeletion(node, WARM_UP_TOPIC);
         }
-        memory.fill();
+        fillMemory();
         return run(nodes, "measured", options, scale.warmUpSeconds(), 0, scale.seconds());
     }
 
@@ -186,16 +220,16 @@ final class Turn implements AutoCloseable {
         run(nodes, WARM_UP_TOPIC, options + " --rate=" + rate, scale.warmUpSeconds(), scale.settleSeconds(), 0);
     }
 
-    /** Waits until the files of the warm-up topic are deleted, which frees their part of the page cache. */
-    private static void awaitDeletion(Target target) throws IOException, InterruptedException {
+    /** Waits until the files of a topic are deleted, which frees their part of the page cache. */
+    static void awaitDeletion(Target target, String topic) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + DELETED_WITHIN_NANOS;
-        while (hasWarmUpFiles(target.dataFolder()) && System.nanoTime() - deadlineNanos < 0) {
+        while (hasFiles(target.dataFolder(), topic) && System.nanoTime() - deadlineNanos < 0) {
             Thread.sleep(LOOK_EVERY_MS);
         }
     }
 
-    private static boolean hasWarmUpFiles(Path folder) throws IOException {
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, WARM_UP_TOPIC + "*")) {
+    private static boolean hasFiles(Path folder, String topic) throws IOException {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, topic + "*")) {
             return logs.iterator().hasNext();
         }
     }
@@ -244,10 +278,10 @@ final class Turn implements AutoCloseable {
         shared = null;
         prepared.clear();
         endRound();
-        if (cluster != null) {
-            cluster.close();
-            cluster = null;
+        for (Closeable nodes : kept.values()) {
+            nodes.close();
         }
+        kept.clear();
         closeProduction();
     }
 }

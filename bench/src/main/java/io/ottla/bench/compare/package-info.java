@@ -9,6 +9,7 @@
  * </pre>
  *
  * <p>Each family has new brokers with empty folders. In a turn, one of them runs all cases of a stage. The turns
- * alternate, so the two values of a ratio are measured within a few minutes.
+ * alternate, so the two values of a ratio are measured within a few minutes. In a family that needs the machine for
+ * itself, each broker has all its rounds before the next one starts.
  */
 package io.ottla.bench.compare;

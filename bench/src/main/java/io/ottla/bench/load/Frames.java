@@ -8,6 +8,7 @@ import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.Message;
 import io.ottla.wire.io.WireReader;
 import java.nio.ByteBuffer;
+import java.util.function.IntFunction;
 
 /** Encodes requests as frames, and reads the headers of answers. */
 public final class Frames {
@@ -26,12 +27,17 @@ public final class Frames {
 
     /** The whole frame of a request, with its length prefix. The correlation id is 0. */
     public static ByteBuffer request(ApiKey api, int version, Message body) {
+        return request(api, version, body, ByteBuffer::allocate);
+    }
+
+    /** @param room gives a buffer with so many bytes */
+    static ByteBuffer request(ApiKey api, int version, Message body, IntFunction<ByteBuffer> room) {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)
                 .correlationId(0)
                 .clientId(CLIENT_ID);
-        return Encoder.frame(header, HeaderVersions.request(api, version), body, version, ByteBuffer::allocate)
+        return Encoder.frame(header, HeaderVersions.request(api, version), body, version, room)
                 .bytes();
     }
 

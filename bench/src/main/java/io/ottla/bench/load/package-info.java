@@ -14,5 +14,8 @@
  * <p>Without a rate, each connection keeps its maximum of requests in flight. With a rate, each request has a due time.
  * The latency counts from the due time, even if the request is sent later. So if a broker stops for a second, all
  * requests that were due in that second have a higher latency.
+ *
+ * <p>{@code ClusterLoad} loads all nodes of a cluster. Its requests span partitions, so it encodes each one anew: a
+ * {@code NodeWriter} and two {@code NodeReader}s for each node send them through {@code Caller}s.
  */
 package io.ottla.bench.load;

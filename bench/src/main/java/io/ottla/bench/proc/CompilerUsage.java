@@ -54,16 +54,23 @@ public final class CompilerUsage {
     }
 
     private static List<Path> compilers(long pid) {
+        return threads(pid).stream().filter(CompilerUsage::isCompiler).toList();
+    }
+
+    static boolean isCompiler(Path thread) {
+        return NAMES.contains(read(thread, "comm").orElse(""));
+    }
+
+    static List<Path> threads(long pid) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            return threads.filter(thread -> NAMES.contains(read(thread, "comm").orElse("")))
-                    .toList();
+            return threads.toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the threads of process " + pid, e);
         }
     }
 
     /** Empty if the thread has just ended. */
-    private static Optional<String> read(Path thread, String file) {
+    static Optional<String> read(Path thread, String file) {
         try {
             return Optional.of(Files.readString(thread.resolve(file)).strip());
         } catch (IOException e) {

@@ -9,5 +9,9 @@ import java.util.List;
  *
  * @param acks that of the writers outside transactions
  * @param faults those to draw from, as far as the machine can cause them
+ * @param cores the number that each node's JVM sees
  */
-record Plan(Duration time, long seed, String acks, List<FaultKind> faults) {}
+record Plan(Duration time, long seed, String acks, List<FaultKind> faults, int cores) {
+    /** Enough for races between shards, also on a small machine. */
+    static final int USUAL_CORES = 16;
+}

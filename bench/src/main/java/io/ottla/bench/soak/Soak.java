@@ -47,6 +47,9 @@ public final class Soak implements Callable<Integer> {
             description = "none if it has no value; by default all: ${COMPLETION-CANDIDATES}")
     private List<FaultKind> faults = List.of(FaultKind.values());
 
+    @Option(names = "--cores", description = "the cores that each node sees; ${DEFAULT-VALUE} by default")
+    private int cores = Plan.USUAL_CORES;
+
     @Option(names = "--folder", description = "a new folder for the history and the logs; a temporary one by default")
     private Path folder;
 
@@ -75,13 +78,14 @@ public final class Soak implements Callable<Integer> {
         }
         require(time.matches("[1-9]\\d{0,5}[smh]"), "--time needs a number and s, m or h, not " + time);
         require(Set.of("all", "1").contains(acks), "--acks needs all or 1, not " + acks);
+        require(cores > 0, "--cores needs a positive number, not " + cores);
         require(folder == null || !Files.exists(folder), "--folder exists already: " + folder);
         Path place = (folder == null ? Files.createTempDirectory("ottla-soak") : Files.createDirectories(folder))
                 .toRealPath();
         // Read by soak-log4j2.xml.
         System.setProperty("soak.folder", place.toString());
         System.out.printf("Seed %d, for %s, in %s%n", seed, time, place);
-        return check(SoakRun.run(new Plan(Duration.parse("PT" + time), seed, acks, faults), place, System.out));
+        return check(SoakRun.run(new Plan(Duration.parse("PT" + time), seed, acks, faults, cores), place, System.out));
     }
 
     private void require(boolean holds, String message) {

@@ -72,7 +72,7 @@ final class SoakRun {
         Path file = folder.resolve("history.tsv");
         try (Recorder recorder = new Recorder(file);
                 Cluster cluster = new Cluster(recorder)) {
-            cluster.found(folder, Rounds.steadyNode(plan.seed()));
+            cluster.found(folder, Rounds.steadyNode(plan.seed()), plan.cores());
             try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks());
                     Load load = new Load(stage, cluster.registries(), cluster.secondSite(), plan.seed())) {
                 new SoakRun(plan, out, recorder, cluster, stage, load).run();

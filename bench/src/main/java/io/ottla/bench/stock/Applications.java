@@ -7,18 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -105,7 +101,7 @@ public final class Applications implements AutoCloseable {
         try (Admin admin = Admin.create(ofAdmin)) {
             change.make(admin);
             // A broker that leads its partitions also knows the user and the rights, which are older.
-            Await.until(PATIENCE, () -> "all partitions to have leaders", () -> allAnswer(admin));
+            SpreadTopics.awaitLeaders(admin, TOPIC, partitions);
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot prepare the cluster: " + e.getCause(), e);
         }
@@ -157,19 +153,6 @@ public final class Applications implements AutoCloseable {
                 .toCompletableFuture()
                 .join()
                 .size();
-    }
-
-    private boolean allAnswer(Admin admin) {
-        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
-                .boxed()
-                .collect(Collectors.toMap(
-                        partition -> new TopicPartition(TOPIC, partition), partition -> OffsetSpec.latest()));
-        return admin.listOffsets(ends)
-                .all()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .handle((offsets, failure) -> failure == null)
-                .join();
     }
 
     private static AclBinding right(ResourceType type, String name, AclOperation operation) {

@@ -6,6 +6,7 @@ import io.ottla.bench.limit.Limits;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +44,7 @@ class OutputTest {
 
     @Test
     void theTableShowsRatiosAndGoals() {
-        assertThat(MarkdownTable.of(families, results, LIMITS)).isEqualTo("""
+        assertThat(MarkdownTable.of(families, results, Optional.of(LIMITS))).isEqualTo("""
 
             ### Some <family>
 
@@ -58,7 +59,7 @@ class OutputTest {
     void theFormerInstallationHasATableWithItsOwnGoals() {
         add(Role.FORMER, 1, 6, 250);
         add(Role.FORMER, 2, 4, 200);
-        assertThat(MarkdownTable.of(families, results, LIMITS)).endsWith("""
+        assertThat(MarkdownTable.of(families, results, Optional.of(LIMITS))).endsWith("""
             | ≥ 1.0 | reached |
 
             ### Some <family>: beside the former installation
@@ -73,7 +74,7 @@ class OutputTest {
     @Test
     void aValueOfOttlaAloneIsShownWithoutARatio() {
         results.add("not measured", Role.OTTLA, 1, Map.of(Measure.P50_MS, 7.0));
-        assertThat(MarkdownTable.of(families, results, LIMITS))
+        assertThat(MarkdownTable.of(families, results, Optional.of(LIMITS)))
                 .endsWith("| not measured | latency p50, ms | not measured | 7.00 |  |  |  |  |\n");
     }
 

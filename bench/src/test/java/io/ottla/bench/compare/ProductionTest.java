@@ -11,9 +11,10 @@ class ProductionTest {
     /** In 10 s, the brokers take 7.5 s of CPU time, a third of it for their compilers. */
     @Test
     void theCostOfARecordLeavesOutTheCompilers() {
-        var from = new Production.Moment(5_000_000_000L, 100, new Histogram(3), new ProcessUsage(900, 0, 0), 400, 0);
+        var from = new Production.Moment(
+                100, new Histogram(3), new Usage(5_000_000_000L, new ProcessUsage(900, 0, 0), 400, 0));
         var to = new Production.Moment(
-                15_000_000_000L, 2_100, new Histogram(3), new ProcessUsage(8_400, 2_048, 0), 2_900, 0);
+                2_100, new Histogram(3), new Usage(15_000_000_000L, new ProcessUsage(8_400, 2_048, 0), 2_900, 0));
         assertThat(to.costsSince(from))
                 .containsEntry(Measure.RECORDS_PER_S, 200.0)
                 .containsEntry(Measure.CPU_CORES, 0.5)

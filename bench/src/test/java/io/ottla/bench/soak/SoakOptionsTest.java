@@ -26,6 +26,7 @@ class SoakOptionsTest {
     void theRefusalNamesTheCause() throws IOException {
         assertThat(refusal("--time", "120")).startsWith("--time needs a number and s, m or h");
         assertThat(refusal("--faults", "kill,cut_off", "--acks", "0")).startsWith("--acks needs all or 1");
+        assertThat(refusal("--cores", "0")).startsWith("--cores needs a positive number");
         assertThat(refusal("--folder", folder.toString())).startsWith("--folder exists already");
         assertThat(refusal("--check", folder.toString())).startsWith("--check names no file");
         Path other = Files.writeString(folder.resolve("other"), "some text\n");

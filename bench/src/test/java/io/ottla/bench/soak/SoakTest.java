@@ -38,7 +38,8 @@ class SoakTest {
 
     @Test
     void aShortSoakHasNoAnomaly() throws Exception {
-        Judgement judgement = soak(new Plan(Duration.ofMinutes(2), SEED, "all", List.of(FaultKind.values())));
+        Judgement judgement =
+                soak(new Plan(Duration.ofMinutes(2), SEED, "all", List.of(FaultKind.values()), Plan.USUAL_CORES));
         assertThat(judgement.findings().examples())
                 .as("the anomalies in " + folder)
                 .isEmpty();
@@ -49,7 +50,8 @@ class SoakTest {
     void withAcksFromTheLeaderAloneARealLossIsFound() throws Exception {
         assumeTrue(Networks.arePermitted(), "needs " + Means.NAMESPACES.description());
         // With this seed, the first cut strikes one node alone, and lasts long enough for an election.
-        Judgement judgement = soak(new Plan(Duration.ofMinutes(1), 2, "1", List.of(FaultKind.CUT_OFF)));
+        Judgement judgement =
+                soak(new Plan(Duration.ofMinutes(1), 2, "1", List.of(FaultKind.CUT_OFF), Plan.USUAL_CORES));
         assertThat(judgement.findings().counts()).containsKey(Anomaly.Kind.LOST_WRITE);
     }
 }

@@ -106,7 +106,7 @@ public record TargetSettings(
 
     /** Tells if clients need TLS. They use the first listener, and its name says its protocol. */
     boolean hasTls() {
-        return properties.getOrDefault("listeners", "").startsWith("SASL_SSL:");
+        return properties.getOrDefault("listeners", "").matches("(SASL_)?SSL:.*");
     }
 
     /** The folder whose jars the broker finds on its class path. Most tests do not make it. */

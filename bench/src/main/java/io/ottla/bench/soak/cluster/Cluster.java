@@ -50,7 +50,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Prepares the nodes in {@code folder}, and launches them. */
-    public void found(Path folder, int steadyNode) throws IOException, InterruptedException {
+    public void found(Path folder, int steadyNode, int cores) throws IOException, InterruptedException {
         if (Networks.arePermitted()) {
             networks = Networks.of(IDS.size());
         } else {
@@ -58,7 +58,11 @@ public final class Cluster implements AutoCloseable {
         }
         List<TargetSettings> plain = IDS.stream()
                 .map(id -> NodeSettings.of(
-                        folder, id, networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id), id == steadyNode))
+                        folder,
+                        id,
+                        networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id),
+                        id == steadyNode,
+                        cores))
                 .toList();
         String[] hosts = plain.stream().map(TargetSettings::host).distinct().toArray(String[]::new);
         security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(TargetKind.OTTLA), hosts)

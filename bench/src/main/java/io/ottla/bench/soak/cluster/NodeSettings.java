@@ -59,9 +59,10 @@ final class NodeSettings {
 
     private NodeSettings() {}
 
-    static TargetSettings of(Path folder, int id, BrokerNetwork network, boolean isSteady) {
+    static TargetSettings of(Path folder, int id, BrokerNetwork network, boolean isSteady, int cores) {
         // The JVM counts direct memory only with this option, since Netty allocates past Java's buffer pools.
         String options = "JDK_JAVA_OPTIONS=-XX:NativeMemoryTracking=summary";
+        options += " -XX:ActiveProcessorCount=" + cores;
         if (!isSteady) {
             // A process that lives for a minute would spend a third of its CPU time in the second compiler.
             options += " -XX:TieredStopAtLevel=1";

@@ -1,0 +1,23 @@
+package io.ottla.bench.compare;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The options of a run that change how its cases measure.
+ *
+ * @param warmUp replaces a case's own warm-up
+ * @param measured replaces a case's own time for a measurement
+ * @param megabytesPerSecond the load of the cases with a given rate
+ * @param profiles the folder for {@link Profile}s
+ * @param isRough whether the limits stay unknown, and free memory stays free
+ */
+record Choices(
+        Optional<Duration> warmUp,
+        Optional<Duration> measured,
+        double megabytesPerSecond,
+        Optional<Path> profiles,
+        boolean isRough) {
+    static final Choices USUAL = new Choices(Optional.empty(), Optional.empty(), 50, Optional.empty(), false);
+}
