@@ -29,9 +29,10 @@ import org.slf4j.LoggerFactory;
 public final class FoundFolders implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FoundFolders.class);
     static final String LOCK = ".lock";
-    /** A folder with only these files counts as empty. For example, {@code rm -rf folder/*} leaves {@code .lock}. */
+    /** A folder with only these files counts as empty. For example, {@code rm -rf folder/*} leaves {@code .lock}, and the
+     * file of macOS's Finder. */
     private static final Set<String> NO_DATA =
-            Set.of(LOCK, CleanShutdownMarker.FILE_NAME, "lost+found", MetaProperties.FILE_NAME + ".tmp");
+            Set.of(LOCK, CleanShutdownMarker.FILE_NAME, "lost+found", ".DS_Store", MetaProperties.FILE_NAME + ".tmp");
 
     private final Disk disk;
     private final OpenRequest request;

@@ -39,7 +39,10 @@ public interface Disk {
     /** The file or folder of this name, with size and time; {@link Entry#MISSING} when there is none. */
     Entry stat(Path path) throws IOException;
 
-    /** Renames atomically. A file that has the name {@code to} is replaced. */
+    /**
+     * Renames atomically, and open files stay usable. A file that has the name {@code to} is replaced, but on Windows
+     * only if it is not open.
+     */
     void rename(Path from, Path to) throws IOException;
 
     /** Deletes a file or an empty folder; returns false when there is none. */

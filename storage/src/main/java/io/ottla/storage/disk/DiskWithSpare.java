@@ -33,11 +33,7 @@ public final class DiskWithSpare implements Disk {
         isFilling = true;
     }
 
-    private interface Operation<T> {
-        T run() throws IOException;
-    }
-
-    private <T> T withRoom(Operation<T> operation) throws IOException {
+    private <T> T withRoom(DiskWork<T> operation) throws IOException {
         while (true) {
             try {
                 return operation.run();

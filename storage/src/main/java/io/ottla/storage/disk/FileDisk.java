@@ -27,6 +27,11 @@ public final class FileDisk implements Disk {
     private static final boolean WINDOWS =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
+    /** The disk for a broker or a command. On Windows, this class alone does not keep the promises of {@link Disk}. */
+    public static Disk forThisSystem() {
+        return WINDOWS ? WindowsDisk.inRealTime(new FileDisk()) : new FileDisk();
+    }
+
     @Override
     public DiskFile open(Path file, Mode mode) throws IOException {
         try {
@@ -144,7 +149,7 @@ public final class FileDisk implements Disk {
     @Override
     public void forceDirectory(Path folder) throws IOException {
         if (WINDOWS) {
-            // Windows has no handles for folders, and makes names durable by itself.
+            // Java cannot open a folder there. Names become durable when NTFS next writes its journal.
             return;
         }
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

@@ -20,12 +20,20 @@ import java.util.stream.Stream;
  * read once from the C library's catalogues.
  */
 enum SystemError {
-    /** The volume is full, or the user has exceeded a quota. The last message is that of Windows. */
-    DISK_FULL("No space left on device", "Disk quota exceeded", "There is not enough space on the disk"),
+    /** The volume is full, or the user has exceeded a quota. The last messages are those of macOS and Windows. */
+    DISK_FULL(
+            "No space left on device",
+            "Disk quota exceeded",
+            "Disc quota exceeded",
+            "There is not enough space on the disk"),
     /** The process or the whole machine has too many open files. */
     OUT_OF_FILES("Too many open files", "Too many open files in system"),
     READ_ONLY("Read-only file system"),
-    NO_PERMISSION("Permission denied", "Operation not permitted"),
+    /** The last message is that of Windows for a file that another program holds. */
+    NO_PERMISSION(
+            "Permission denied",
+            "Operation not permitted",
+            "The process cannot access the file because it is being used by another process"),
     NAME_TOO_LONG("File name too long");
 
     /** Ubuntu keeps its language packs in a separate folder. */

@@ -15,6 +15,8 @@ public final class DeletedName {
      * Then the file is deleted at once, and the result is empty.
      */
     public static Optional<Path> give(Disk disk, Path file, Path marked) throws IOException {
+        // An earlier compaction may have left this name, and Windows replaces no file that a reader has open.
+        disk.delete(marked);
         try {
             disk.rename(file, marked);
             return Optional.of(marked);

@@ -131,6 +131,12 @@ class FormattingTest {
     }
 
     @Test
+    void formatsAFolderThatHoldsOnlyTheFileOfTheFinder() throws Exception {
+        bed.write(DirsTestBed.A.resolve(".DS_Store"), "icons");
+        assertThat(bed.open().online()).hasSize(2);
+    }
+
+    @Test
     void formatsAFolderThatHoldsOnlyTheMarkerOfACleanStop() throws Exception {
         bed.write(DirsTestBed.A.resolve(".kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":42}");
         try (FoundFolders found = FoundFolders.find(bed.disk, bed.request(Optional.empty(), 1, "c"))) {

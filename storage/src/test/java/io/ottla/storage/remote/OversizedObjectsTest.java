@@ -180,8 +180,9 @@ class OversizedObjectsTest {
 
     @Test
     void longListingsOfTopicsAreNamed() throws IOException {
-        putMany(i -> "t-" + new Uuid(1, i) + "/0/x");
-        putMany(i -> keys.tombstone(new Uuid(1, i)));
+        // These ids differ in more than case.
+        putMany(i -> "t-" + new Uuid(i, i) + "/0/x");
+        putMany(i -> keys.tombstone(new Uuid(i, i)));
 
         assertRefused(bucket::topics, "the listing of *");
         assertRefused(bucket::tombstones, "ottla/deleted/");

@@ -59,9 +59,10 @@ final class FormatProgram extends Command {
         try {
             FolderFormat format = new FolderFormat(FormatCommandLine.options(parsed), random);
             format.warnings().forEach(this::complain);
-            List<String> formatted = format.run(new FileDisk(), System.currentTimeMillis(), output::say).stream()
-                    .map(Path::toString)
-                    .toList();
+            List<String> formatted =
+                    format.run(FileDisk.forThisSystem(), System.currentTimeMillis(), output::say).stream()
+                            .map(Path::toString)
+                            .toList();
             output.json(() -> new JsonObject().putTexts("formatted", formatted));
             return ExitCode.OK;
         } catch (DataFolderException | IOException e) {

@@ -84,7 +84,7 @@ final class RepairProgram extends Command {
     }
 
     RepairProgram(PrintStream out, PrintStream err) {
-        this(out, err, new FileDisk());
+        this(out, err, FileDisk.forThisSystem());
     }
 
     RepairProgram(PrintStream out, PrintStream err, Disk disk) {

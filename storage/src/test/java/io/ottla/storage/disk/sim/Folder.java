@@ -50,11 +50,18 @@ final class Folder {
     }
 
     List<String> list() {
-        return List.copyOf(names.keySet());
+        return names.keySet().stream().sorted().toList();
     }
 
     boolean isEmpty() {
         return names.isEmpty();
+    }
+
+    /** True for an open file, and for a folder with one at any depth. */
+    static boolean isInUse(Object node) {
+        return node instanceof Folder folder
+                ? folder.names.values().stream().anyMatch(Folder::isInUse)
+                : ((Inode) node).isOpen();
     }
 
     void put(String name, Object node) {

@@ -19,6 +19,7 @@ final class Inode {
     private int durableBytes;
     private final BitSet dirtyPages = new BitSet();
     private long modifiedMs;
+    private int handles;
 
     Inode(long nowMs) {
         this(new byte[0], nowMs);
@@ -30,6 +31,14 @@ final class Inode {
         this.durable = content.clone();
         this.durableBytes = content.length;
         this.modifiedMs = nowMs;
+    }
+
+    void countHandles(int change) {
+        handles += change;
+    }
+
+    boolean isOpen() {
+        return handles > 0;
     }
 
     int size() {

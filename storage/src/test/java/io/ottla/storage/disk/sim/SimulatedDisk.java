@@ -7,19 +7,16 @@ import io.ottla.storage.disk.NameTooLongException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ReadOnlyDiskException;
+import io.ottla.storage.disk.WindowsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -53,7 +50,11 @@ public final class SimulatedDisk implements Disk {
 
     private final Random random;
     private final Folder root;
-    private final TreeSet<Path> locks = new TreeSet<>();
+    private final Platform platform;
+    private final Volume volume;
+    /** The volume as a broker on this platform uses it. */
+    private final Disk system;
+
     private Fault fault = NO_FAULT;
     private long capacityBytes = Long.MAX_VALUE;
     private long volumeBytes = Long.MAX_VALUE;
@@ -72,18 +73,26 @@ public final class SimulatedDisk implements Disk {
 
     /** Creates an empty disk. */
     public SimulatedDisk(long seed) {
-        this(seed, new Folder(Comparator.naturalOrder()));
+        this(seed, Platform.CHOSEN);
     }
 
-    /** An empty disk on which names that differ only in case are the same, as on Windows and macOS. */
-    public static SimulatedDisk ignoringCase(long seed) {
-        return new SimulatedDisk(seed, new Folder(String.CASE_INSENSITIVE_ORDER));
+    /** Creates an empty disk with the rules of {@code platform}. */
+    public SimulatedDisk(long seed, Platform platform) {
+        this(seed, platform, new Folder(platform.orderOfNames()));
     }
 
-    private SimulatedDisk(long seed, Folder root) {
+    private SimulatedDisk(long seed, Platform platform, Folder root) {
+        this.platform = platform;
+        this.volume = new Volume(this, root, platform);
+        this.system = platform == Platform.WINDOWS ? new WindowsDisk(volume, Runnable::run, pauseMs -> {}) : volume;
         this.random = new Random(seed);
         this.root = root;
         this.cacheId = seed;
+    }
+
+    /** The same files as another program sees them, with the bare rules of the platform. */
+    public Disk bare() {
+        return volume;
     }
 
     /** The number of operations that have begun. Reads do not count. */
@@ -108,13 +117,13 @@ public final class SimulatedDisk implements Disk {
     /** The disk after a power failure: everything that was forced, and a random part of the rest. */
     public SimulatedDisk afterPowerLoss() {
         dead = true;
-        return new SimulatedDisk(random.nextLong(), root.afterPowerLoss(random));
+        return new SimulatedDisk(random.nextLong(), platform, root.afterPowerLoss(random));
     }
 
     /** The disk after the process was killed: all that was written. A power failure can still take some of it. */
     public SimulatedDisk afterKill() {
         dead = true;
-        SimulatedDisk left = new SimulatedDisk(random.nextLong(), root.afterKill());
+        SimulatedDisk left = new SimulatedDisk(random.nextLong(), platform, root.afterKill());
         left.cacheId = cacheId;
         return left;
     }
@@ -195,7 +204,7 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
-    private void checkWritable(String doing, Path path) throws IOException {
+    void checkWritable(String doing, Path path) throws IOException {
         if (readOnly) {
             throw new ReadOnlyDiskException(path, null);
         }
@@ -204,7 +213,7 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
-    private void checkRoomFor(String newName, Path path) throws IOException {
+    void checkRoomFor(String newName, Path path) throws IOException {
         if (isLimited() && capacityBytes - root.sizeBytes() < newName.length()) {
             throw new DiskFullException(path, null);
         }
@@ -216,7 +225,7 @@ public final class SimulatedDisk implements Disk {
 
     /** Flips one bit of a file, in the page cache and on disk. This also forces the whole file to disk. */
     public void flipBit(Path file, long bit) throws IOException {
-        inode(file).flipBit(bit);
+        volume.inode(file).flipBit(bit);
     }
 
     /** True once the process that uses this disk has died. */
@@ -226,7 +235,7 @@ public final class SimulatedDisk implements Disk {
 
     /** The bytes of a file, until its next change. No fault strikes here. */
     public ByteBuffer content(Path file) throws IOException {
-        return inode(file).content();
+        return volume.inode(file).content();
     }
 
     /** Sets the modification time that files get from now on. */
@@ -247,20 +256,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public DiskFile open(Path file, Mode mode) throws IOException {
         checkOpenable(file);
-        Folder folder = parent(file);
-        String name = name(file);
-        boolean isNew = folder.find(name).isEmpty();
-        if (mode == Mode.CREATE || (mode == Mode.WRITE && !isNew)) {
-            checkWritable("write", file);
-        }
-        if (mode == Mode.CREATE && isNew) {
-            checkRoomFor(name, file);
-            begin(Operation.CREATE, file, () -> folder.put(name, new Inode(nowMs)));
-        }
-        Inode inode = inode(file);
-        openFiles++;
-        mostOpenFiles = Math.max(mostOpenFiles, openFiles);
-        return new SimulatedFile(this, file, inode);
+        return system.open(file, mode);
     }
 
     @Override
@@ -271,75 +267,38 @@ public final class SimulatedDisk implements Disk {
     @Override
     public List<String> list(Path folder) throws IOException {
         checkOpenable(folder);
-        return folder(folder).list();
+        return system.list(folder);
     }
 
     @Override
     public Entry stat(Path path) throws IOException {
         checkNamed(path);
-        return switch (find(path).orElse("")) {
-            case Folder folder -> new Entry(Kind.FOLDER, 0, 0);
-            case Inode inode -> new Entry(Kind.FILE, inode.size(), inode.modifiedMs());
-            default -> Entry.MISSING;
-        };
+        return system.stat(path);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
         checkNamed(from);
         checkNamed(to);
-        checkWritable("rename", from);
-        checkWritable("rename", to);
-        Folder folder = parent(from);
-        if (folder != parent(to)) {
-            throw new IOException("the simulated disk renames only within one folder: " + from + " to " + to);
-        }
-        if (find(from).isEmpty()) {
-            throw new NoSuchFileException(from.toString());
-        }
-        if (find(to).isEmpty()) {
-            checkRoomFor(name(to), from);
-        }
-        begin(Operation.RENAME, from, () -> folder.rename(name(from), name(to)));
+        system.rename(from, to);
     }
 
     @Override
     public boolean delete(Path path) throws IOException {
         checkNamed(path);
-        Optional<Object> node = find(path);
-        if (node.isEmpty()) {
-            return false;
-        }
-        checkWritable("delete", path);
-        if (node.get() instanceof Folder folder && !folder.isEmpty()) {
-            throw new DirectoryNotEmptyException(path.toString());
-        }
-        Folder parent = parent(path);
-        begin(Operation.DELETE, path, () -> parent.remove(name(path)));
-        return true;
+        return system.delete(path);
     }
 
     @Override
     public void createFolders(Path folder) throws IOException {
         checkNamed(folder);
-        Folder at = root;
-        for (Path part : folder.toAbsolutePath()) {
-            String name = part.toString();
-            Folder parent = at;
-            if (parent.find(name).isEmpty()) {
-                checkWritable("create", folder);
-                checkRoomFor(name, folder);
-                begin(Operation.CREATE, folder, () -> parent.put(name, parent.emptyLikeThis()));
-            }
-            at = (Folder) parent.find(name).orElseThrow();
-        }
+        system.createFolders(folder);
     }
 
     @Override
     public void forceDirectory(Path folder) throws IOException {
         checkOpenable(folder);
-        Folder forced = folder(folder);
-        begin(Operation.FORCE, folder, forced::force);
+        system.forceDirectory(folder);
     }
 
     @Override
@@ -350,8 +309,8 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public Optional<AutoCloseable> lock(Path file) throws IOException {
-        open(file, Mode.CREATE).close();
-        return locks.add(file) ? Optional.of(() -> locks.remove(file)) : Optional.empty();
+        checkOpenable(file);
+        return system.lock(file);
     }
 
     void write(Path path, Inode inode, long position, byte[] bytes) throws IOException {
@@ -382,12 +341,21 @@ public final class SimulatedDisk implements Disk {
         strike(Operation.READ, path);
     }
 
+    long nowMs() {
+        return nowMs;
+    }
+
+    void opened() {
+        openFiles++;
+        mostOpenFiles = Math.max(mostOpenFiles, openFiles);
+    }
+
     void closed() {
         openFiles--;
     }
 
     /** Counts and runs an operation, unless a fault strikes or the process dies in it. */
-    private void begin(Operation operation, Path path, Runnable action) throws IOException {
+    void begin(Operation operation, Path path, Runnable action) throws IOException {
         checkAlive();
         operations++;
         if (operations == crashIn) {
@@ -413,46 +381,5 @@ public final class SimulatedDisk implements Disk {
         if (dead) {
             throw new SimulatedCrash(operations);
         }
-    }
-
-    private Optional<Object> find(Path path) {
-        Object at = root;
-        for (Path part : path.toAbsolutePath()) {
-            if (!(at instanceof Folder folder)) {
-                return Optional.empty();
-            }
-            Optional<Object> next = folder.find(part.toString());
-            if (next.isEmpty()) {
-                return next;
-            }
-            at = next.get();
-        }
-        return Optional.of(at);
-    }
-
-    private Folder folder(Path path) throws IOException {
-        if (find(path).orElse("") instanceof Folder folder) {
-            return folder;
-        }
-        throw new NoSuchFileException(path.toString());
-    }
-
-    private Inode inode(Path path) throws IOException {
-        if (find(path).orElse("") instanceof Inode inode) {
-            return inode;
-        }
-        throw new NoSuchFileException(path.toString());
-    }
-
-    private Folder parent(Path path) throws IOException {
-        Path parent = path.toAbsolutePath().getParent();
-        if (parent == null) {
-            throw new IOException("the root has no name to change");
-        }
-        return folder(parent);
-    }
-
-    private static String name(Path path) {
-        return path.getFileName().toString();
     }
 }

@@ -18,6 +18,8 @@ final class SimulatedFile implements DiskFile {
         this.disk = disk;
         this.path = path;
         this.inode = inode;
+        inode.countHandles(1);
+        disk.opened();
     }
 
     @Override
@@ -84,6 +86,7 @@ final class SimulatedFile implements DiskFile {
     public void close() {
         if (open) {
             open = false;
+            inode.countHandles(-1);
             disk.closed();
         }
     }

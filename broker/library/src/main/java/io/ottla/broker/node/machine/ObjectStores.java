@@ -13,7 +13,7 @@ public final class ObjectStores {
     /** Returns without using the store. A folder gets a disk that is not watched: if it hangs, the broker serves on. */
     public static ObjectStore open(StoreSettings settings, RandomGenerator random) {
         return switch (settings) {
-            case StoreSettings.Folder folder -> new FolderStore(new FileDisk(), folder.root(), random);
+            case StoreSettings.Folder folder -> new FolderStore(FileDisk.forThisSystem(), folder.root(), random);
             case StoreSettings.S3 s3 ->
                 Modules.find(StoreSettings.S3Provider.class, "s3", "ottla-s3", s3.toString())
                         .getFirst()

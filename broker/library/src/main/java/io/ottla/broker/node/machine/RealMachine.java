@@ -47,7 +47,7 @@ public final class RealMachine implements Machine, Threads {
      * @param onFatal gets an exception that has ended a shard
      */
     public RealMachine(boolean watchesDisk, Consumer<Throwable> onFatal) {
-        this.disk = watchesDisk ? new WatchedDisk(new FileDisk()) : new FileDisk();
+        this.disk = watchesDisk ? new WatchedDisk(FileDisk.forThisSystem()) : FileDisk.forThisSystem();
         this.onFatal = onFatal;
     }
 

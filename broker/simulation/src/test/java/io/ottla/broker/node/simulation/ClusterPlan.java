@@ -57,7 +57,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         COORDINATORS(4),
         /** Compaction or retention keeps one topic short. */
         SHORT_TOPIC(3),
-        /** The file names of node 1 ignore case. */
+        /** Node 1 has the disk of Windows or macOS, whose names ignore case. */
         NO_CASE(4);
 
         private final int oneIn;

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.storage.disk.sim.Platform;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +51,7 @@ final class SimulatedHost {
     }
 
     private static SimulatedDisk diskWithoutCase(long seed) {
-        SimulatedDisk disk = SimulatedDisk.ignoringCase(seed);
+        SimulatedDisk disk = new SimulatedDisk(seed, seed % 2 == 0 ? Platform.WINDOWS : Platform.MACOS);
         try {
             disk.createFolders(Path.of("/data"));
             disk.forceDirectory(Path.of("/"));
