@@ -24,8 +24,13 @@ Environment variables, besides those of 'ottla --help':
 END
 }
 
-root=$(readlink -f "$0")
-root=${root%/*/*}
+self=$0
+[[ $self == /* ]] || self=./$self
+while [ -h "$self" ]; do
+  link=$(readlink "$self")
+  if [[ $link == /* ]]; then self=$link; else self=${self%/*}/$link; fi
+done
+root=$(cd -P "${self%/*}/.." && pwd)
 # shellcheck source=bin/launcher/server
 . "$root/bin/launcher/server"
 # shellcheck source=bin/launcher/settings

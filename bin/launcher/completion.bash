@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Completes Ottla's commands in bash. Load it by: source <(ottla completion bash)
+# Completes Ottla's commands in bash. Load it by: eval "$(ottla completion bash)"
 
 # Splits a line into "words", without quotes, and sets "quote" to the one that is still open. Expands nothing.
 # COMP_WORDS will not do, since bash also splits it at each colon.

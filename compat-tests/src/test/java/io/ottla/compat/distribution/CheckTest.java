@@ -116,10 +116,12 @@ class CheckTest extends OnBothTargets {
 
     @Test
     void aBrokerWithoutAnActiveControllerIsNotReady() throws IOException {
+        // As in bash 3.2, a timeout has the same result as the end of the connection.
+        Path oldRead = Files.writeString(folder.resolve("old-read"), "read() { builtin read \"$@\" || return 1; }\n");
         try (ScriptedServer silent = new ScriptedServer(API_VERSIONS);
                 ScriptedServer refusing = new ScriptedServer(API_VERSIONS, REFUSAL)) {
             assertLacking(
-                    check(List.of(), "--bootstrap-server=localhost:" + silent.port()),
+                    check(List.of("BASH_ENV=" + oldRead), "--bootstrap-server=localhost:" + silent.port()),
                     silent.port(),
                     "it has no answer from an active controller");
             assertLacking(

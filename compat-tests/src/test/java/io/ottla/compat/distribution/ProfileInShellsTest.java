@@ -134,7 +134,10 @@ class ProfileInShellsTest {
         String print = "\1printf >> " + name + " '%s\\n' \n";
         Path keys = Files.writeString(
                 home.resolve("keys"),
-                preparation + "\nsource <(ottla completion " + name + ")\n"
+                preparation
+                        + (name.equals("bash")
+                                ? "\neval \"$(ottla completion bash)\"\n"
+                                : "\nsource <(ottla completion zsh)\n")
                         + "ottla gro\t--profile pr\t--group odd:\t" + print
                         + "ottla hot --top\tord\t" + print
                         + "exit\n");

@@ -33,7 +33,8 @@ record ServerScripts(Path home) implements AutoCloseable {
 
     private static ServerScripts install(Path home) throws IOException {
         Files.createDirectories(home.resolve("bin"));
-        for (String script : List.of("bin/ottla", "bin/kafka-server-start.sh", "bin/kafka-server-stop.sh")) {
+        for (String script :
+                List.of("bin/ottla", "bin/check", "bin/kafka-server-start.sh", "bin/kafka-server-stop.sh")) {
             Files.copy(Installation.ottlaHome().resolve(script), home.resolve(script));
         }
         for (String folder : List.of("bin/launcher", "lib", "tools")) {
