@@ -94,6 +94,10 @@ GROUPS = [
 # The seeds of a sweep. A simulation without a line has as many as its @Seeded says.
 SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "OrderedQueue": 100, "ShareGroup": 60, "Schema": 20}
 
+# The tests that run again with the simulated disks of Windows and macOS, and those that run on Java for Windows.
+ON_OTHER_DISKS = "ottla.storage.* controller.driver.* data.logs.* data.cleaner.*"
+UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
+
 # Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
 FIRST_SEED = 1
 
@@ -163,6 +167,16 @@ def matrix(suite: Suite, part: str) -> Step:
     return script(f"matrix/{part}", "compat-tests/run", "--part", part, "--target", "both" if untried else "ottla")
 
 
+def on_laptops(suite: Suite) -> Iterator[Step]:
+    def chosen(patterns: str) -> list[str]:
+        return [f"{test.module}:{test.name}" for test in suite.tests if test.matches(patterns)]
+
+    for system in ("windows", "macos"):
+        yield simulated(f"laptops/{system}-disk", [f"-Dottla.disk={system}", "-Dottla.seeds=10", *chosen(ON_OTHER_DISKS)])
+    command = [sys.executable, "-B", ".ci/steps/wine.py", *chosen(UNDER_WINE)]
+    yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1)
+
+
 def steps() -> list[Step]:
     suite = Suite(CHECKOUT)
     listed = [
@@ -171,6 +185,7 @@ def steps() -> list[Step]:
         soak(15, places=1),
         *tests(suite),
         *on_kafka(suite),
+        *on_laptops(suite),
         Step("packages/release", lambda _: ["package/test-release"], places=2),
         script("packages/kinds", "package/test", places=1),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),

@@ -10,7 +10,7 @@ from suite import Suite
 
 SUITE = Suite(CHECKOUT)
 STEPS = plan.steps()
-CHOSEN = {word for step in STEPS if not step.name.startswith("kafka/") for word in step.command(1)}
+CHOSEN = {word for step in STEPS if not step.name.startswith(("kafka/", "laptops/")) for word in step.command(1)}
 
 
 class Plan(unittest.TestCase):
@@ -44,7 +44,7 @@ class Plan(unittest.TestCase):
             self.assertTrue(any(test.is_named(name) for test in SUITE.tests), name)
         for name in plan.RARE_CASES:
             self.assertTrue(any(word.endswith(f".{name}") for word in CHOSEN), name)
-        for pattern in " ".join(group.patterns for group in plan.GROUPS).split():
+        for pattern in " ".join([*(group.patterns for group in plan.GROUPS), plan.ON_OTHER_DISKS, plan.UNDER_WINE]).split():
             self.assertTrue(any(test.matches(pattern) for test in SUITE.tests), pattern)
         self.assertLessEqual(plan.SEEDS.keys(), SUITE.simulations().keys())
         self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
