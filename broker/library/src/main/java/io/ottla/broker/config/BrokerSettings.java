@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.controller.configdef.ConfigValues;
+import java.util.Map;
 
 /**
  * The settings with which the request handlers start. Some settings can change later. Their current values are in the
@@ -23,9 +24,9 @@ public record BrokerSettings(
         int fetchSessionSlots,
         int requestTimeoutMs) {
 
-    static BrokerSettings of(ConfigValues values) {
+    static BrokerSettings of(ConfigValues values, Map<String, String> given) {
         return new BrokerSettings(
-                Runtime.getRuntime().availableProcessors(),
+                OttlaKeys.shards(given, Runtime.getRuntime().availableProcessors()),
                 values.booleanValue("auto.create.topics.enable"),
                 values.booleanValue("delete.topic.enable"),
                 values.intValue("num.partitions"),

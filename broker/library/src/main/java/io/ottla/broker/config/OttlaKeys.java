@@ -47,7 +47,11 @@ final class OttlaKeys {
     /** How often a broker of a cluster reads all its records to find damage; 0 for never. */
     static final String SCRUB_INTERVAL_MS = "ottla.scrub.interval.ms";
 
+    /** How many threads can work on partitions at the same time. */
+    static final String SHARDS = "ottla.shards";
+
     private static final Set<String> ALL = Set.of(
+            SHARDS,
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             StateBudget.KEY,
@@ -69,6 +73,11 @@ final class OttlaKeys {
     private static final int DEFAULT_SERIES_MAX = 100;
     private static final long STATE_BYTES_MIN = 1 << 20;
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
+
+    /** A shard writes about a gigabyte a second, and each further one gets a smaller share of the open files. */
+    private static final int DEFAULT_SHARDS_MAX = 16;
+
+    private static final int SHARDS_MAX = 256;
 
     private OttlaKeys() {}
 
@@ -116,6 +125,15 @@ final class OttlaKeys {
             throw SettingsException.wrong(StateBudget.KEY, given.get(StateBudget.KEY), allowed);
         }
         return bytes;
+    }
+
+    static int shards(Map<String, String> given, int cores) {
+        String allowed = "a whole number from 1 to " + SHARDS_MAX;
+        long shards = number(given, SHARDS, allowed).orElse(Math.min(cores, DEFAULT_SHARDS_MAX));
+        if (shards < 1 || shards > SHARDS_MAX) {
+            throw SettingsException.wrong(SHARDS, given.get(SHARDS), allowed);
+        }
+        return (int) shards;
     }
 
     static long foundingMs(Map<String, String> given) {

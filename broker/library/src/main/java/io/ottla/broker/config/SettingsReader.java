@@ -178,7 +178,7 @@ final class SettingsReader {
         if (given.containsKey(TestListener.KEY)) {
             TestListener.check(given, node, network);
         }
-        BrokerSettings broker = BrokerSettings.of(values);
+        BrokerSettings broker = BrokerSettings.of(values, given);
         HostNames.further(given);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);

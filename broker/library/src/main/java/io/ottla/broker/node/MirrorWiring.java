@@ -102,7 +102,7 @@ final class MirrorWiring implements BrokerPart {
                 source.bootstrapServers().stream()
                         .map(each -> new PeerAddress(each.host(), each.port()))
                         .toList(),
-                () -> network.connections(peers));
+                () -> network.busyConnections(peers));
     }
 
     private TlsEndpoint open(String source, TlsSettings settings) {

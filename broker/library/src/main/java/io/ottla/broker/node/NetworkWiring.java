@@ -25,12 +25,16 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The broker's listeners, the shards that work on their requests, and connections to other nodes. */
 final class NetworkWiring implements BrokerPart {
     /** The time that clients have to read their last answers. Waiting requests are answered at once. */
     private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(10);
 
+    private static final int BUSY_LOOPS = 4;
+
+    private final AtomicInteger busySets = new AtomicInteger();
     private final Node node;
     private final Settings settings;
     private final Optional<TlsEndpoints> tls;
@@ -160,6 +164,11 @@ final class NetworkWiring implements BrokerPart {
 
     PeerCalls connections(PeerSettings peers) {
         return server.loop().connections(peers, node.random());
+    }
+
+    /** Connections that may carry many records. They cannot move to another loop, so they are spread from the start. */
+    PeerCalls busyConnections(PeerSettings peers) {
+        return server.loop(busySets.getAndIncrement() % BUSY_LOOPS).connections(peers, node.random());
     }
 
     PeerSettings toBrokers() {

@@ -7,6 +7,9 @@ import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.CopyThrottle;
 import io.ottla.broker.data.follow.FollowSettings;
 import io.ottla.broker.data.follow.RemoteRecords;
+import io.ottla.broker.data.follow.lane.LaneLimits;
+import io.ottla.broker.data.follow.lane.Lanes;
+import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.health.BrokerHealth;
 import io.ottla.broker.peer.CallsUntilFenced;
@@ -104,12 +107,21 @@ final class ReplicationWiring implements BrokerPart {
     private void copyFrom(OtherBrokers brokers) {
         ConfigValues values = node.settings().configs().values();
         PeerSettings peers = network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values));
-        CopiedPartitions copied = new CopiedPartitions(
-                () -> answers.noting(network.connections(peers)),
-                brokers::addressOf,
-                FollowSettings.of(node.id(), values),
-                brokerEpoch,
-                new CopyThrottle(service.views()::current));
+        FollowSettings settings = FollowSettings.of(node.id(), values);
+        LaneLimits limits = LaneLimits.of(
+                values.intValue("num.replica.fetchers"),
+                service.partitions().shards().size(),
+                Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
+        Lanes lanes = new Lanes(
+                limits,
+                network.server()::loop,
+                loop -> new LeaderCalls(
+                        answers.noting(loop.connections(peers, node.random())),
+                        brokers::addressOf,
+                        node.id(),
+                        brokerEpoch,
+                        settings.timeoutMs()));
+        CopiedPartitions copied = new CopiedPartitions(lanes, settings, new CopyThrottle(service.views()::current));
         copied.start(service.partitions(), service::storeRecoveryPoint, remote);
         copied.register(node.metrics());
         copying = Optional.of(copied);

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.EventLoop;
 import io.ottla.broker.net.frame.FrameLimit;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
@@ -39,7 +38,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final ConnectionInfo info;
     private final Channel channel;
     private final NetworkContext network;
-    private final IoLoop loop;
+    private final ConnectionLoop loop;
     private final FrameReader reader;
     private final ResponseWriter writer;
     private final Intake intake;
@@ -47,7 +46,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Null on a listener without logins. */
     private final Login login;
     /** Null on a listener with encryption. */
-    private DirectSender direct;
+    private volatile DirectSender direct;
 
     private final RequestsInFlight inFlight = new RequestsInFlight();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -63,14 +62,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private boolean inReadBurst;
 
     /** @param login null on a listener without logins */
-    Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop loop, Login login) {
+    Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop first, Login login) {
         this.info = info;
         this.channel = channel;
         this.network = network;
-        this.loop = loop;
-        this.writer = new ResponseWriter(channel, network, loop::responseBuffer, this::responsesSent);
+        this.loop = new ConnectionLoop(this, channel, first);
+        this.writer =
+                new ResponseWriter(channel, network, bytes -> loop.get().responseBuffer(bytes), this::responsesSent);
         this.intake = new Intake(this, channel, network, loop, inFlight, writer);
-        this.reader = new FrameReader(this, intake, channel.alloc(), loop.scratch(), network.maxFrameBytes());
+        this.reader = new FrameReader(this, intake, channel.alloc(), first.scratch(), network.maxFrameBytes());
         this.watchdog = new Watchdog(this, inFlight, writer, network);
         this.login = login;
         this.mustLogIn = login != null;
@@ -99,8 +99,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return mustLogIn;
     }
 
-    EventLoop eventLoop() {
-        return loop.eventLoop();
+    ConnectionLoop loop() {
+        return loop;
+    }
+
+    /** Prepares the move to another loop. */
+    void useBuffersOf(IoLoop next) {
+        reader.useScratch(next.scratch());
+        DirectSender former = direct;
+        direct = former == null ? null : former.on(next);
     }
 
     Executor slowRequests() {
@@ -110,7 +117,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Lets small responses bypass the channel's handlers, from any thread. Only without encryption. */
     void bypassHandlers(SocketChannel socket) {
         writer.bypassHandlers(socket);
-        direct = new DirectSender(info, socket, loop, network.metrics().bytesOut(), this::sentDirectly);
+        direct = new DirectSender(
+                info, socket, loop.get(), network.metrics().bytesOut(), () -> loop.run(this::sentDirectly));
     }
 
     ResponseWriter writer() {
@@ -131,6 +139,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     Intake intake() {
         return intake;
+    }
+
+    boolean isOpen() {
+        return state == State.OPEN;
     }
 
     boolean isClosed() {
@@ -175,6 +187,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             return;
         }
         network.metrics().bytesIn().add(frame.readableBytes());
+        loop.noteRequest(frame.readableBytes());
         Exchange exchange = new Exchange(this, frame, System.currentTimeMillis(), System.nanoTime());
         inFlight.add(exchange, pipeline);
         handle(exchange, () -> {
@@ -192,7 +205,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Reads nothing more until the connection has a place. */
     void waitForPlace(boolean isOwn) {
         intake.hold();
-        placeClaim.make(isOwn, () -> LateTasks.offer(loop.eventLoop(), this::endHold));
+        placeClaim.make(isOwn, () -> loop.execute(this::endHold));
         placeClaim = null;
     }
 
@@ -222,7 +235,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         intake.hold();
         threads.execute(() -> {
             handle(exchange, work);
-            LateTasks.offer(loop.eventLoop(), this::endHold);
+            loop.execute(this::endHold);
         });
     }
 
@@ -272,7 +285,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (mayLendSocket()
                 && inFlight.oldest().lendSocket()
                 && inFlight.oldest().isAnswerNear()) {
-            loop.pollFor(info);
+            loop.get().pollFor(info);
         }
     }
 
@@ -299,10 +312,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     void answered() {
         // A shard often answers several requests at once. For example, one fetch of a follower commits the records of
         // many requests. So an answer waits a moment for the next ones. One system call then sends them all.
-        if (loop.eventLoop().inEventLoop() && (inReadBurst || inFlight.size() < 2)) {
+        if (loop.isCurrentThread() && (inReadBurst || inFlight.size() < 2)) {
             sendAnswers();
         } else if (drainScheduled.compareAndSet(false, true)) {
-            LateTasks.offer(loop.eventLoop(), this::sendScheduled);
+            loop.execute(this::sendScheduled);
         }
     }
 
@@ -311,7 +324,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         sendAnswers();
     }
 
-    private void sendAnswers() {
+    void sendAnswers() {
+        if (loop.isMoving()) {
+            return;
+        }
         for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
             conclude(next.answer());
             next.end();
@@ -351,18 +367,20 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private void sentDirectly() {
         watchdog.noteTraffic();
         sendAnswers();
+        loop.moveIfFree();
     }
 
     private void responsesSent() {
         watchdog.noteTraffic();
         intake.resume();
         endIfAnswered();
+        loop.moveIfFree();
     }
 
     private void mute(int throttleTimeMs) {
         if (throttleTimeMs != 0) {
             intake.hold();
-            LoopTimers.after(loop.eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, this::endHold);
+            LoopTimers.after(loop.get().eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, this::endHold);
         }
     }
 
@@ -396,6 +414,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        discard();
+    }
+
+    /** Frees all that a closed connection holds. */
+    void discard() {
         state = State.CLOSED;
         endBurst();
         reader.discard();
@@ -406,7 +429,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
         writer.discard();
         network.slowReaders().remove(info);
-        loop.remove(this);
+        loop.get().remove(this);
         network.metrics().connectionsClosed().increment();
         if (mustLogIn) {
             login.abandoned(info);
@@ -430,7 +453,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void endIfAnswered() {
-        if (state == State.CLOSING && inFlight.isEmpty() && writer.unsentResponses() == 0) {
+        if (state == State.CLOSING && !loop.isMoving() && inFlight.isEmpty() && writer.unsentResponses() == 0) {
             end();
         }
     }

@@ -43,6 +43,10 @@ final class DirectSender {
         this.sent = sent;
     }
 
+    DirectSender on(IoLoop next) {
+        return new DirectSender(info, socket, next, bytesOut, sent);
+    }
+
     /**
      * True if the calling thread may {@link #send} the response. It must then call {@link #end}. Only the loop can
      * throttle a client.

@@ -83,10 +83,10 @@ public final class Exchange {
      * thread.
      */
     public void releaseFrame() {
-        if (connection.eventLoop().inEventLoop()) {
+        if (connection.loop().isCurrentThread()) {
             release();
         } else {
-            LateTasks.offer(connection.eventLoop(), this::release);
+            connection.loop().execute(this::release);
         }
     }
 
@@ -112,11 +112,11 @@ public final class Exchange {
      * next request is handled after the work. A caller that is offloaded already runs the work itself.
      */
     public void offload(Runnable work) {
-        if (connection.eventLoop().inEventLoop()) {
+        if (connection.loop().isCurrentThread()) {
             connection.offload(this, work, connection.slowRequests());
         } else if (Thread.currentThread().isVirtual()) {
             // All requests that wait share a few carrier threads, which slow work would keep for itself.
-            LateTasks.offer(connection.eventLoop(), () -> offload(work));
+            connection.loop().execute(() -> offload(work));
         } else {
             work.run();
         }
@@ -127,14 +127,14 @@ public final class Exchange {
      * handled after the work. Called while the request is handled.
      */
     public void offloadAfter(CompletionStage<?> ready, Runnable work) {
-        if (connection.eventLoop().inEventLoop()) {
+        if (connection.loop().isCurrentThread()) {
             connection.offload(this, work, task -> {
                 CompletionStage<?> unused =
                         ready.whenCompleteAsync((result, failure) -> task.run(), connection.slowRequests());
             });
         } else {
             // The loop runs this task before it reads the next request.
-            LateTasks.offer(connection.eventLoop(), () -> offloadAfter(ready, work));
+            connection.loop().execute(() -> offloadAfter(ready, work));
         }
     }
 
@@ -143,11 +143,11 @@ public final class Exchange {
      * work. Called while the request is handled.
      */
     public void await(Runnable work) {
-        if (connection.eventLoop().inEventLoop()) {
+        if (connection.loop().isCurrentThread()) {
             connection.offload(this, work, task -> Thread.ofVirtual().start(task));
         } else {
             // The loop runs this task before it reads the next request.
-            LateTasks.offer(connection.eventLoop(), () -> await(work));
+            connection.loop().execute(() -> await(work));
         }
     }
 
@@ -184,7 +184,7 @@ public final class Exchange {
         release();
         if (holdsNext) {
             // The loop may be in the middle of a read.
-            LateTasks.offer(connection.eventLoop(), connection::endHold);
+            connection.loop().execute(connection::endHold);
         }
         if (whenAnswered != null) {
             whenAnswered.run();
@@ -248,16 +248,16 @@ public final class Exchange {
      * while the request is handled.
      */
     public void answerLast(Answer given, int delayMs) {
-        if (!connection.eventLoop().inEventLoop()) {
+        if (!connection.loop().isCurrentThread()) {
             // The loop runs this task before it reads the next request.
-            LateTasks.offer(connection.eventLoop(), () -> answerLast(given, delayMs));
+            connection.loop().execute(() -> answerLast(given, delayMs));
             return;
         }
         connection.endWhenAnswered();
         if (delayMs == 0) {
             answer(given);
         } else {
-            LoopTimers.after(connection.eventLoop(), delayMs, TimeUnit.MILLISECONDS, () -> answer(given));
+            LoopTimers.after(connection.loop().get().eventLoop(), delayMs, TimeUnit.MILLISECONDS, () -> answer(given));
         }
     }
 
@@ -266,17 +266,17 @@ public final class Exchange {
      * client sends another request. Called while the request is handled.
      */
     public void dismissClient() {
-        if (connection.eventLoop().inEventLoop()) {
+        if (connection.loop().isCurrentThread()) {
             connection.watchdog().dismiss();
         } else {
             // The loop runs this task before it reads the next request.
-            LateTasks.offer(connection.eventLoop(), this::dismissClient);
+            connection.loop().execute(this::dismissClient);
         }
     }
 
     /** The I/O loop of the connection. Tests answer on it. */
     EventLoop connectionLoop() {
-        return connection.eventLoop();
+        return connection.loop().get().eventLoop();
     }
 
     /** The answer; null while there is none. */

@@ -20,7 +20,7 @@ final class Intake implements FrameMemory {
     private final Connection connection;
     private final Channel channel;
     private final NetworkContext network;
-    private final IoLoop loop;
+    private final ConnectionLoop loop;
     private final RequestsInFlight inFlight;
     private final ResponseWriter writer;
 
@@ -35,7 +35,7 @@ final class Intake implements FrameMemory {
             Connection connection,
             Channel channel,
             NetworkContext network,
-            IoLoop loop,
+            ConnectionLoop loop,
             RequestsInFlight inFlight,
             ResponseWriter writer) {
         this.connection = connection;
@@ -95,7 +95,7 @@ final class Intake implements FrameMemory {
     /** Pauses reading until there is room. Returns false, so that callers can return the result. */
     private boolean waitForRoom() {
         pause();
-        loop.waitForRoom(this);
+        loop.get().waitForRoom(this);
         return false;
     }
 

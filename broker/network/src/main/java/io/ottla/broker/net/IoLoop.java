@@ -7,12 +7,14 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
 import io.ottla.broker.net.frame.FrameAssembler;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The connections of one I/O loop, with their common buffers and timers. Used by that loop, unless a method says
@@ -49,6 +51,9 @@ final class IoLoop {
     private final Set<Connection> connections = new LinkedHashSet<>();
     private Set<Intake> waitingForRoom = new LinkedHashSet<>();
     private boolean pollScheduled;
+    private final ThreadLoad load = new ThreadLoad();
+    /** Ends the connections of a server that stops, also those that arrive later. */
+    private Consumer<Connection> ending = connection -> {};
 
     /**
      * Null until the first response. This buffer comes from the pool, where it keeps one chunk in use. The pool frees
@@ -88,10 +93,37 @@ final class IoLoop {
 
     void add(Connection connection) {
         connections.add(connection);
+        ending.accept(connection);
+    }
+
+    void endAll(Consumer<Connection> how) {
+        ending = how;
+        connections().forEach(how);
+    }
+
+    /** Any thread may call this. */
+    ThreadLoad load() {
+        return load;
+    }
+
+    /** Moves connections to another loop. For half of the work, the two loops pick by turns, the one with less first. */
+    void handOver(LoopPlan.Amount amount, IoLoop target) {
+        List<ConnectionLoop> byWork = connections.stream()
+                .map(Connection::loop)
+                .sorted(Comparator.comparingLong(ConnectionLoop::work).reversed())
+                .toList();
+        long lead = 0;
+        for (ConnectionLoop one : byWork) {
+            boolean moves = amount == LoopPlan.Amount.ALL || (lead > 0 && one.work() > 0);
+            lead += moves ? -one.work() : one.work();
+            one.forgetWork();
+            one.moveTo(moves ? target : this);
+        }
     }
 
     void remove(Connection connection) {
         connections.remove(connection);
+        waitingForRoom.remove(connection.intake());
     }
 
     List<Connection> connections() {

@@ -9,14 +9,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.AbstractNioChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Future;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import java.io.IOException;
@@ -56,17 +51,17 @@ public final class NetworkServer implements AutoCloseable {
     private static final int POOL_PAGE_BYTES = 8192;
 
     private static final int POOL_CHUNK_PAGES_LOG2 = 8;
+    private static final int POOLS_MAX = 16;
 
     private final ServerSettings settings;
     private final NetworkContext context;
     private final ConnectionPlaces places;
     private final Admission admission;
     private final PooledByteBufAllocator allocator;
-    private final EventLoopGroup group;
+    private final IoLoops loops;
     /** The loop that accepts the connections of all listeners, and owns the {@link #admission}. */
     private final EventLoop acceptor;
 
-    private final Map<EventLoop, IoLoop> loops = new HashMap<>();
     private final List<Channel> serverChannels = new ArrayList<>();
     private final List<BoundListener> listeners = new ArrayList<>();
     private final AtomicLong nextConnectionId = new AtomicLong();
@@ -82,30 +77,18 @@ public final class NetworkServer implements AutoCloseable {
         this.context = context;
         this.places = new ConnectionPlaces(settings.connections());
         this.admission = new Admission(places);
+        int pools = Math.min(settings.ioThreads(), POOLS_MAX);
         this.allocator = new PooledByteBufAllocator(
                 true,
-                hasTls ? settings.ioThreads() : 0,
-                settings.ioThreads(),
+                hasTls ? pools : 0,
+                pools,
                 POOL_PAGE_BYTES,
                 POOL_CHUNK_PAGES_LOG2,
                 PooledByteBufAllocator.defaultSmallCacheSize(),
                 PooledByteBufAllocator.defaultNormalCacheSize(),
                 PooledByteBufAllocator.defaultUseCacheForAllThreads());
-        this.group = eventLoops(settings.ioThreads());
-        this.acceptor = group.next();
-        for (EventExecutor executor : group) {
-            EventLoop eventLoop = (EventLoop) executor;
-            loops.put(eventLoop, new IoLoop(eventLoop, allocator));
-        }
-    }
-
-    /**
-     * Creates the I/O threads. An application that embeds the broker may use Netty 4.1, for example with Spring Boot 3.
-     * Netty 4.2 deprecates {@code NioEventLoopGroup}, but 4.1 lacks the successor.
-     */
-    @SuppressWarnings("deprecation")
-    private static EventLoopGroup eventLoops(int threads) {
-        return new NioEventLoopGroup(threads, new DefaultThreadFactory("ottla-io"));
+        this.loops = new IoLoops(settings, allocator);
+        this.acceptor = loops.inTurn();
     }
 
     /**
@@ -158,6 +141,7 @@ public final class NetworkServer implements AutoCloseable {
         }
         metrics.gauge(MetricName.of("connections"), server.admission::served);
         metrics.gauge(MetricName.of("requests_in_flight_bytes"), backpressure::requestBytes);
+        metrics.gauge(MetricName.of("network_threads"), server.loops::serving);
         return server;
     }
 
@@ -170,7 +154,16 @@ public final class NetworkServer implements AutoCloseable {
 
     /** One of the I/O loops, for connections to other nodes. It ends with this server. */
     public EventLoop loop() {
-        return group.next();
+        return loops.inTurn();
+    }
+
+    /** A different loop for each index, as far as the limit allows. */
+    public EventLoop loop(int index) {
+        return loops.at(index).eventLoop();
+    }
+
+    IoLoops loops() {
+        return loops;
     }
 
     /** The pool of the I/O loops. */
@@ -209,7 +202,7 @@ public final class NetworkServer implements AutoCloseable {
     /** Reports the loops and their connections. Called before {@link #accept}. */
     public void reportTo(NetworkProbe given) {
         probe = given;
-        group.forEach(loop -> loop.execute(() -> given.loopRunsOn(Thread.currentThread())));
+        loops.forAll(loop -> loop.eventLoop().execute(() -> given.loopRunsOn(Thread.currentThread())));
     }
 
     /** Begins to accept connections. */
@@ -220,12 +213,13 @@ public final class NetworkServer implements AutoCloseable {
     void accept(long loginPatienceMs) {
         long maxIdleMs = settings.connections().maxIdleMs();
         if (maxIdleMs >= 0) {
-            loops.values().forEach(loop -> loop.closeIdle(maxIdleMs));
+            loops.forAll(loop -> loop.closeIdle(maxIdleMs));
         }
-        loops.values().forEach(loop -> loop.closeStalled(context.limits().stalledMs()));
+        loops.forAll(loop -> loop.closeStalled(context.limits().stalledMs()));
         if (hasLogins) {
-            loops.values().forEach(loop -> loop.closeStrangers(loginPatienceMs));
+            loops.forAll(loop -> loop.closeStrangers(loginPatienceMs));
         }
+        loops.followLoad();
         serverChannels.forEach(channel -> channel.config().setAutoRead(true));
     }
 
@@ -236,9 +230,7 @@ public final class NetworkServer implements AutoCloseable {
      */
     public boolean drain(Duration patience) throws InterruptedException {
         closeListeners();
-        for (IoLoop loop : loops.values()) {
-            loop.eventLoop().execute(() -> loop.connections().forEach(Connection::endWhenAnswered));
-        }
+        loops.forAll(loop -> loop.eventLoop().execute(() -> loop.endAll(Connection::endWhenAnswered)));
         long deadlineNs = System.nanoTime() + patience.toNanos();
         while (places.taken() > 0 && System.nanoTime() - deadlineNs < 0) {
             TimeUnit.MILLISECONDS.sleep(DRAIN_POLL_MS);
@@ -249,19 +241,16 @@ public final class NetworkServer implements AutoCloseable {
     /** Closes all connections and ends the I/O loops. Waits for them. A second call does nothing. */
     @Override
     public void close() {
-        if (group.isShuttingDown()) {
+        if (loops.hasEnded()) {
             return;
         }
         closeListeners();
-        for (IoLoop loop : loops.values()) {
-            loop.eventLoop().execute(() -> {
-                loop.connections().forEach(Connection::closeNow);
-                loop.release();
-            });
-        }
+        loops.forAll(loop -> loop.eventLoop().execute(() -> {
+            loop.endAll(Connection::closeNow);
+            loop.release();
+        }));
         SlowRequestThreads.end(context.slowRequests(), LOOPS_END_PATIENCE);
-        Future<?> ended = group.shutdownGracefully(0, LOOPS_END_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-        ended.awaitUninterruptibly(LOOPS_END_PATIENCE.toMillis());
+        loops.end(LOOPS_END_PATIENCE);
     }
 
     /**
@@ -334,7 +323,7 @@ public final class NetworkServer implements AutoCloseable {
     private ServerBootstrap bootstrap(ListenAddress listener, Admission.Door door) {
         ServerSettings.Sockets sockets = settings.sockets();
         ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(acceptor, group)
+                .group(acceptor, loops.group())
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -379,14 +368,13 @@ public final class NetworkServer implements AutoCloseable {
                     listener.name(),
                     channel.localAddress(),
                     channel.remoteAddress());
-            IoLoop loop = loops.get(channel.eventLoop());
+            IoLoop loop = loops.of(channel.eventLoop());
             Login login =
                     listener.logins().isPresent() ? listener.logins().get().get() : null;
             Connection connection = new Connection(info, channel, context, loop, login);
             if (channel.hasAttr(AcceptGate.CLAIM)) {
                 connection.needPlace(channel.attr(AcceptGate.CLAIM).get());
             }
-            loop.add(connection);
             probe.connected(listener.name());
             channel.closeFuture().addListener(closed -> {
                 probe.disconnected(listener.name());
@@ -400,6 +388,7 @@ public final class NetworkServer implements AutoCloseable {
                 connection.bypassHandlers(socketOf(channel));
             }
             channel.pipeline().addLast(connection.reader(), connection);
+            loop.add(connection);
         }
     }
 }

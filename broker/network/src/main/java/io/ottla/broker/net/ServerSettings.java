@@ -6,26 +6,32 @@ import java.util.Map;
 /**
  * The settings that all listeners share, and the limits on connections and requests.
  *
- * @param ioThreads the number of I/O loops
+ * @param ioThreads the number of I/O loops under full load
+ * @param ioThreadsMin their number without load
  */
-public record ServerSettings(int ioThreads, Sockets sockets, Connections connections, Requests requests) {
+public record ServerSettings(
+        int ioThreads, Sockets sockets, Connections connections, Requests requests, int ioThreadsMin) {
     private static final int STOCK_RECEIVE_BUFFER_BYTES = 102_400;
     private static final int STOCK_THREADS = 3;
 
+    /** Settings with a fixed number of I/O loops. */
+    public ServerSettings(int ioThreads, Sockets sockets, Connections connections, Requests requests) {
+        this(ioThreads, sockets, connections, requests, ioThreads);
+    }
+
     /** @param given the keys that were set explicitly */
     public static ServerSettings of(ConfigValues values, Map<String, String> given, Connections connections) {
+        int threads = values.intValue("num.network.threads");
+        boolean isGiven = given.containsKey("num.network.threads");
         return new ServerSettings(
-                ioThreads(
-                        values.intValue("num.network.threads"),
-                        given.containsKey("num.network.threads"),
-                        Runtime.getRuntime().availableProcessors()),
+                ioThreads(threads, isGiven, Runtime.getRuntime().availableProcessors()),
                 new Sockets(
                         values.intValue("socket.send.buffer.bytes"),
                         receiveBufferBytes(values),
                         values.intValue("socket.listen.backlog.size")),
                 connections,
-                new Requests(
-                        values.intValue("socket.request.max.bytes"), values.longValue("queued.max.request.bytes")));
+                new Requests(values.intValue("socket.request.max.bytes"), values.longValue("queued.max.request.bytes")),
+                ioThreads(threads, isGiven, 1));
     }
 
     /**
@@ -34,7 +40,7 @@ public record ServerSettings(int ioThreads, Sockets sockets, Connections connect
      * three.
      */
     static int ioThreads(int configured, boolean isGiven, int cores) {
-        return isGiven && configured != STOCK_THREADS ? configured : Math.clamp(cores - 1L, 1, STOCK_THREADS);
+        return isGiven && configured != STOCK_THREADS ? configured : Math.max(1, cores - 1);
     }
 
     /**

@@ -13,12 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class SlowRequestThreads {
     private static final long IDLE_S = 10;
+    private static final int THREADS_MAX = 16;
 
     private SlowRequestThreads() {}
 
     static ExecutorService start(int loops) {
         // A single slow request must not hold up all others.
-        int threads = Math.max(2, loops);
+        int threads = Math.clamp(loops, 2, THREADS_MAX);
         AtomicInteger count = new AtomicInteger();
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 threads,

@@ -13,7 +13,7 @@ public interface PeerCalls extends AutoCloseable {
     <R> void call(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then);
 
     /**
-     * Lets a node's next answers reuse the memory of its earlier answers. Nothing may read the earlier answers after
+     * Lets a node's next answers reuse the memory of its last answer. Nothing may read that answer after
      * this call. The call is optional. Called from any thread.
      */
     void freeAnswers(PeerAddress node);

@@ -163,7 +163,7 @@ final class PeerConnection {
         return state instanceof State.Open || state instanceof State.Greeted || state instanceof State.LoggingIn;
     }
 
-    /** Lets new answers overwrite the earlier answers. Nothing may read the earlier answers from now on. */
+    /** Lets new answers overwrite the last answer. Nothing may read it from now on. */
     void freeAnswers() {
         responses.free();
     }

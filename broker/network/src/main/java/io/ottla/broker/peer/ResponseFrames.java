@@ -56,7 +56,7 @@ final class ResponseFrames {
         return whole;
     }
 
-    /** Lets new responses overwrite the earlier ones. Nothing may read the earlier ones from now on. */
+    /** Lets new responses overwrite the last one. Nothing may read it from now on. */
     void free() {
         memory.free();
     }

@@ -19,7 +19,7 @@ final class ResponseMemory {
     private boolean isReused;
     private boolean isFree;
 
-    /** Lets new responses overwrite the earlier ones. Call this only when nothing reads the earlier ones any more. */
+    /** Lets new responses overwrite the last one. Call this only when nothing reads it any more. */
     void free() {
         isReused = true;
         isFree = true;
@@ -35,10 +35,14 @@ final class ResponseMemory {
      * the first {@link #free}. Many connections never call {@code free}. A buffer kept for them would have no use.
      */
     ByteBuffer take(int size) {
+        if (!isFree) {
+            // The earlier response may be in use for long, and a later call of free does not mean it.
+            drop();
+        }
         if (!isReused || size < BYTES_MIN || size > BYTES_MAX) {
             return null;
         }
-        if (!isFree || last == null || last.capacity() < size) {
+        if (last == null || last.capacity() < size) {
             last = DirectMemory.allocate(Integer.highestOneBit(size - 1) << 1);
         }
         isFree = false;

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerSettingsTest {
     @ParameterizedTest
-    @CsvSource({"1, 1", "2, 1", "3, 2", "4, 3", "64, 3"})
+    @CsvSource({"1, 1", "2, 1", "3, 2", "4, 3", "64, 63"})
     void kafkasDefaultOfThreadsLeavesOneCoreFree(int cores, int loops) {
         assertThat(ServerSettings.ioThreads(3, false, cores)).isEqualTo(loops);
         assertThat(ServerSettings.ioThreads(3, true, cores)).isEqualTo(loops);

@@ -145,6 +145,15 @@ final class TestServer implements AutoCloseable {
         return server.listeners().getFirst().address();
     }
 
+    /** Asks each connection to move to the other I/O loop. */
+    void swapLoops() {
+        for (int index = 0; index < 2; index++) {
+            IoLoop from = server.loops().at(index);
+            IoLoop to = server.loops().at(1 - index);
+            from.eventLoop().execute(() -> from.handOver(LoopPlan.Amount.ALL, to));
+        }
+    }
+
     List<Crowd> crowds() {
         return server.crowds();
     }

@@ -56,6 +56,17 @@ class ResponseMemoryTest {
     }
 
     @Test
+    void freeingASmallResponseLeavesTheLargeOneBeforeItAlone() throws Exception {
+        frames.free();
+        ByteBuffer first = receive(BYTES, 1);
+        receive(100, 2);
+        frames.free();
+        receive(BYTES, 3);
+
+        assertHas(first, 1);
+    }
+
+    @Test
     void anEndedConnectionKeepsNoMemory() throws Exception {
         frames.free();
         ByteBuffer first = receive(BYTES, 1);

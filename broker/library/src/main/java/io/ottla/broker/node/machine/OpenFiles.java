@@ -64,7 +64,11 @@ final class OpenFiles {
      */
     static ServerSettings limitConnections(ServerSettings wanted) {
         return new ServerSettings(
-                wanted.ioThreads(), wanted.sockets(), limitConnections(wanted.connections()), wanted.requests());
+                wanted.ioThreads(),
+                wanted.sockets(),
+                limitConnections(wanted.connections()),
+                wanted.requests(),
+                wanted.ioThreadsMin());
     }
 
     /** Lowers {@code max.connections} in settings that have changed while the broker runs. */

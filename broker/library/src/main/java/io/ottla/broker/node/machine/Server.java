@@ -22,6 +22,11 @@ public interface Server extends AutoCloseable {
     /** One of the I/O loops, for connections to other nodes. It ends with this server. */
     PeerLoop loop();
 
+    /** A different loop for each index, as far as the limit allows. For connections that may keep a core busy. */
+    default PeerLoop loop(int index) {
+        return loop();
+    }
+
     /** Reports connections and requests to these probes. Called before {@link #serve}. */
     void reportTo(NetworkProbe network, RequestProbe requests);
 

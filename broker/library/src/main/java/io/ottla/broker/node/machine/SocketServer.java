@@ -79,6 +79,11 @@ final class SocketServer implements Server, RequestHandler {
     }
 
     @Override
+    public PeerLoop loop(int index) {
+        return new SocketLoop(server.loop(index), server.buffers());
+    }
+
+    @Override
     public void reportTo(NetworkProbe network, RequestProbe requests) {
         server.reportTo(network);
         probe = requests;

@@ -45,6 +45,11 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
     }
 
     @Override
+    public PeerLoop loop(int index) {
+        return new Loop(real.loop(index), cable);
+    }
+
+    @Override
     public List<BoundListener> listeners() {
         return real.listeners();
     }

@@ -37,7 +37,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter implements R
     private static final int READS_IN_A_ROW_MAX = 16;
 
     private final FrameSink sink;
-    private final ByteBuf scratch;
+    private ByteBuf scratch;
     private final FrameAssembler assembler;
     private ByteBuf kept;
     private boolean lastFrameWasLarge;
@@ -49,6 +49,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter implements R
         this.sink = sink;
         this.scratch = scratch;
         this.assembler = new FrameAssembler(allocator, maxFrameBytes, memory);
+    }
+
+    /** Changes to the scratch buffer of another loop, between two reads. */
+    public void useScratch(ByteBuf next) {
+        scratch = next;
     }
 
     /** Sets the limit on the size of the frames that begin from now on. */

@@ -26,8 +26,6 @@ public final class TlsShortcut {
     private static final ThreadLocal<ByteBuffer> BUFFER_OF_LOOP =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(24 * 1024));
 
-    private final ByteBuffer encrypted = BUFFER_OF_LOOP.get();
-
     /** The place of the {@link SslHandler}. Bytes that are written here are encrypted already. */
     private final ChannelHandlerContext encryption;
 
@@ -56,6 +54,7 @@ public final class TlsShortcut {
         if (message.readableBytes() > TlsEndpoint.RECORD_BYTES || !isFree()) {
             return false;
         }
+        ByteBuffer encrypted = BUFFER_OF_LOOP.get();
         SSLEngineResult result;
         try {
             result = engine.wrap(message.nioBuffer(), encrypted.clear());

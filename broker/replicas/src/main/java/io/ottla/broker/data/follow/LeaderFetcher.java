@@ -164,6 +164,8 @@ final class LeaderFetcher {
 
     private void send(ShardTurn turn) {
         if (session.isEmpty()) {
+            session.restart();
+            leaders.endSession(leader);
             return;
         }
         if (request.freesRecords()) {

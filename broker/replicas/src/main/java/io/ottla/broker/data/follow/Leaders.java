@@ -22,8 +22,11 @@ interface Leaders {
      */
     default void endWait(int leader) {}
 
+    /** Tells that the shard has nothing to fetch for now. No fetch may be open, and the next one begins a session. */
+    default void endSession(int leader) {}
+
     /**
-     * Frees the memory of all records that {@code leader} has sent. Call this only when nothing reads them any more,
+     * Frees the memory of the records in the last answer of {@code leader}. Call this only when nothing reads them any more,
      * because later records may use the same memory.
      */
     default void freeRecords(int leader) {}

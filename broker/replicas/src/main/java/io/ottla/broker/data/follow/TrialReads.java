@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.Outcome;
@@ -62,12 +63,12 @@ public record TrialReads(
                 .maxBytes(settings.responseMaxBytes())
                 .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
-        new LeaderConnections(answers, peers, addresses, settings, brokerEpoch)
+        new LeaderCalls(peers, addresses, settings.nodeId(), brokerEpoch, settings.timeoutMs())
                 .fetch(
                         replicaId,
                         request,
-                        (outcome, turn) ->
-                                then.accept(dataIn(outcome).flatMap(data -> check(data, offset, leaderEpoch))));
+                        outcome -> answers.tell(turn ->
+                                then.accept(dataIn(outcome).flatMap(data -> check(data, offset, leaderEpoch)))));
     }
 
     private static Optional<PartitionData> dataIn(Outcome<FetchResponse> outcome) {

@@ -5,7 +5,7 @@
  *   PartitionTable ──changed partitions──► ShardFollower ──► LeaderFetcher, one for each leader
  *                                                               │ FetchRequest: where each log ends (LeaderSession)
  *                                                               ▼
- *                                                            LeaderConnections ──► leader
+ *                                                            LeaderConnections ──► lane ──► leader
  *                                                               │ FetchResponse
  *                                                               ▼
  *                                                            AnswerTable, for each partition

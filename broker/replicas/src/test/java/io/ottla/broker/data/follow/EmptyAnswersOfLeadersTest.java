@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.follow.lane.ManualLoop;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -12,7 +13,6 @@ import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -36,10 +36,8 @@ class EmptyAnswersOfLeadersTest {
     private Outcome<Long> offsetIn(ListOffsetsResponse response) {
         LeaderConnections leaders = new LeaderConnections(
                 new AnswersToShard(shards.all().getFirst(), shards::burst),
-                new Answering(response),
-                id -> Optional.of(new PeerAddress("leader", 1)),
-                SETTINGS,
-                () -> 5);
+                new ManualLoop().lanes(1, () -> new Answering(response), () -> 5),
+                SETTINGS);
         List<Outcome<Long>> outcomes = new ArrayList<>();
         leaders.offset(
                 2, new TopicPartition("topic", 0), 0, Leaders.End.LATEST, (outcome, turn) -> outcomes.add(outcome));

@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.follow.lane.ManualLoop;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
@@ -32,10 +33,8 @@ class FetchesOfFollowersTest {
 
     private void follow() {
         new CopiedPartitions(
-                        Silent::new,
-                        id -> Optional.of(new PeerAddress("leader", 1)),
+                        new ManualLoop().lanes(1, Silent::new, () -> brokerEpoch),
                         SETTINGS,
-                        () -> brokerEpoch,
                         new CopyThrottle(broker.service.views()::current))
                 .start(broker.service.partitions(), broker.service::storeRecoveryPoint, Optional.empty());
         Uuid topic = broker.createTopic("topic", 1);

@@ -56,16 +56,17 @@ final class NetworkBeans implements NetworkProbe {
 
     /** Shows the share of time in which the loops use no CPU. A node has one such bean. */
     void showIdleShare() {
-        Meter busy = new Meter("percent", TimeUnit.NANOSECONDS, this::meanCpuNs, registry.clockNs());
-        Shape<Meter> idle = Shape.gauge(meter -> Math.clamp(1 - meter.oneMinuteRate(), 0.0, 1.0));
+        Meter busy = new Meter("percent", TimeUnit.NANOSECONDS, this::cpuNs, registry.clockNs());
+        Shape<Meter> idle =
+                Shape.gauge(meter -> Math.clamp(1 - meter.oneMinuteRate() / Math.max(1, loops.size()), 0.0, 1.0));
         registry.add(
                 () -> List.of(idle.bean("kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent", busy)));
     }
 
-    private long meanCpuNs() {
+    private long cpuNs() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return loops.stream()
-                .mapToLong(loop -> threads.getThreadCpuTime(loop.threadId()) / loops.size())
+                .mapToLong(loop -> threads.getThreadCpuTime(loop.threadId()))
                 .sum();
     }
 

@@ -21,6 +21,10 @@ final class HelpTexts {
                     "console_request_errors_total",
                     "The part of the errors in answers that the client ottla-console got"),
             entry("request_time_us", "Time from reading the last byte of a request to its answer, waiting included"),
+            entry("network_threads", "I/O loops that the load needs at present"),
+            entry(
+                    "replica_fetchers",
+                    "The highest number of connections over which this broker copies from one leader"),
             entry("requests_in_flight_bytes", "Bytes of requests that are being read or not answered yet"),
             entry("connections", "Open connections"),
             entry("connections_accepted_total", "Accepted connections"),

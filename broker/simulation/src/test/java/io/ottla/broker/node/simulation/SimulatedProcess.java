@@ -61,7 +61,7 @@ final class SimulatedProcess implements Machine {
         this.cluster = cluster;
         this.disk = host.disk();
         this.random = new SplittableRandom(cluster.random().nextLong());
-        this.threads = new ProcessThreads(this, cluster.plan(), 1 + id % 2);
+        this.threads = new ProcessThreads(this, cluster.plan(), random.nextInt(10) == 0 ? 16 : 1 + random.nextInt(4));
         this.node = new InspectedNode(host.settings(), this, cause -> fatal = cause);
         threads.main.begin(() -> started = node.start());
         wake();

@@ -1,0 +1,162 @@
+package io.ottla.broker.data.follow.lane;
+
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.peer.PeerLoop;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
+/**
+ * Carries the fetches of several shards to one leader, in one request at a time. Any thread may call it; its loop owns
+ * all state.
+ *
+ * <p>After an answer, the next request waits for the shards that got a part, since it confirms their records. It leaves
+ * without a shard that takes longer than {@link #PATIENCE_MS}.
+ */
+final class Lane {
+    static final int PATIENCE_MS = 20;
+
+    private final int leader;
+    private final PeerLoop loop;
+    private final LeaderCalls calls;
+    private final LaneCount.Meter meter;
+    private final MergedSession session = new MergedSession();
+    /** The receivers of the open fetches, by shard. */
+    private final Map<Integer, Consumer<Outcome<FetchResponse>>> receivers = new LinkedHashMap<>();
+    /** The shards that may still read records of the last answer. */
+    private final BitSet readers = new BitSet();
+
+    private enum State {
+        READY,
+        OPEN,
+        HURRIED
+    }
+
+    private State state = State.READY;
+    private long answeredMs;
+    private boolean hasTimer;
+
+    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count) {
+        this.leader = leader;
+        this.loop = loop;
+        this.calls = calls;
+        this.meter = count.newMeter();
+    }
+
+    LeaderCalls calls() {
+        return calls;
+    }
+
+    /** @param freesRecords true if the shard no longer reads the records of its last answer */
+    void fetch(int shard, FetchRequest request, boolean freesRecords, Consumer<Outcome<FetchResponse>> then) {
+        if (!onLoop(() -> add(shard, request, freesRecords, then))) {
+            then.accept(new Outcome.Closed<>());
+        }
+    }
+
+    void endWait(int shard) {
+        onLoop(() -> {
+            if (session.endWait(shard)) {
+                hurry();
+            }
+        });
+    }
+
+    /** Ends the session of a shard that has no open fetch, so that no request waits for it. */
+    void leave(int shard) {
+        onLoop(() -> {
+            session.remove(shard);
+            goOn();
+        });
+    }
+
+    /** Returns false if the loop has ended. */
+    private boolean onLoop(Runnable task) {
+        try {
+            loop.execute(task);
+            return true;
+        } catch (RejectedExecutionException ended) {
+            return false;
+        }
+    }
+
+    private void add(int shard, FetchRequest request, boolean freesRecords, Consumer<Outcome<FetchResponse>> then) {
+        if (freesRecords && readers.get(shard)) {
+            readers.clear(shard);
+            if (readers.isEmpty()) {
+                calls.freeRecords(leader);
+            }
+        }
+        if (session.isAbsent(shard)) {
+            meter.cameLate();
+        }
+        if (session.add(shard, request, loop.steadyMs())) {
+            receivers.put(shard, then);
+            hurry();
+            goOn();
+        } else {
+            FetchResponse refusal = new FetchResponse().errorCode(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code());
+            then.accept(new Outcome.Answered<>(refusal, FetchRequest.HIGHEST_VERSION));
+        }
+    }
+
+    private void hurry() {
+        if (state == State.OPEN) {
+            state = State.HURRIED;
+            calls.endWait(leader);
+        }
+    }
+
+    private void goOn() {
+        if (state != State.READY || !session.hasFetches()) {
+            return;
+        }
+        long nowMs = loop.steadyMs();
+        long waitMs = session.awaitsShard() ? answeredMs + PATIENCE_MS - nowMs : 0;
+        if (waitMs <= 0) {
+            state = State.OPEN;
+            readers.clear();
+            calls.fetch(leader, session.next(nowMs), outcome -> onLoop(() -> ended(outcome)));
+        } else if (!hasTimer) {
+            hasTimer = true;
+            // The shards have usually run on this thread, and their fetches are queued. A timer would cost a wake-up.
+            onLoop(() -> awaitShards(waitMs));
+        }
+    }
+
+    private void awaitShards(long waitMs) {
+        hasTimer = state == State.READY;
+        if (hasTimer) {
+            loop.after(waitMs, () -> {
+                hasTimer = false;
+                goOn();
+            });
+        }
+    }
+
+    private void ended(Outcome<FetchResponse> outcome) {
+        state = State.READY;
+        answeredMs = loop.steadyMs();
+        if (outcome instanceof Outcome.Answered<FetchResponse> answer
+                && answer.response().errorCode() == ErrorCode.NONE.code()) {
+            List<MergedSession.Part> parts = session.answered(answer.response(), answeredMs);
+            meter.answered(parts, answeredMs);
+            for (MergedSession.Part part : parts) {
+                readers.set(part.shard(), part.recordBytes() > 0);
+                receivers.remove(part.shard()).accept(new Outcome.Answered<>(part.response(), answer.version()));
+            }
+            // The fetches that these shards have just queued come first.
+            onLoop(this::goOn);
+        } else {
+            session.failed();
+            receivers.values().forEach(receiver -> receiver.accept(outcome));
+            receivers.clear();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.ottla.broker.data.follow.lane;
+
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.peer.PeerLoop;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/** All lanes of a broker. Each is made at its first use. Any thread may use this class. */
+public final class Lanes implements AutoCloseable {
+    private final LaneLimits limits;
+    private final IntFunction<PeerLoop> loops;
+    private final Function<PeerLoop, LeaderCalls> connect;
+    private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
+    private final Map<Key, Lane> lanes = new ConcurrentHashMap<>();
+    /** The lanes with the same index share a loop. */
+    private final Map<Integer, Connections> connections = new ConcurrentHashMap<>();
+
+    private volatile boolean isClosed;
+
+    private record Key(int leader, int index) {}
+
+    private record Connections(PeerLoop loop, LeaderCalls calls) {}
+
+    /**
+     * @param loops takes the index of a lane
+     * @param connect returns new connections
+     */
+    public Lanes(LaneLimits limits, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
+        this.limits = limits;
+        this.loops = loops;
+        this.connect = connect;
+    }
+
+    /** Called once for a shard and a leader. */
+    public Seat newSeat(int shard, int leader) {
+        return new Seat(shard, leader);
+    }
+
+    /** The highest number of lanes to one leader. */
+    public int widest() {
+        return counts.values().stream().mapToInt(LaneCount::get).max().orElse(0);
+    }
+
+    private Connections connectionsOf(int index) {
+        Connections found = connections.computeIfAbsent(index, any -> {
+            PeerLoop loop = loops.apply(index);
+            return new Connections(loop, connect.apply(loop));
+        });
+        if (isClosed) {
+            found.calls().peers().close();
+        }
+        return found;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        connections.values().forEach(each -> each.calls().peers().close());
+    }
+
+    /** A shard's way to a leader. It changes its lane only between two fetches. Owned by the shard. */
+    public final class Seat {
+        private final int shard;
+        private final int leader;
+        private final LaneCount count;
+        private int index;
+        private Lane lane;
+        private boolean freesRecords;
+
+        private Seat(int shard, int leader) {
+            this.shard = shard;
+            this.leader = leader;
+            this.count = counts.computeIfAbsent(leader, any -> new LaneCount(limits));
+            take(shard % count.get());
+        }
+
+        private void take(int next) {
+            Connections own = connectionsOf(next);
+            index = next;
+            lane = lanes.computeIfAbsent(
+                    new Key(leader, next), any -> new Lane(leader, own.loop(), own.calls(), count));
+        }
+
+        /** @param then runs on any thread */
+        public void fetch(FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
+            int due = shard % count.get();
+            if (due != index) {
+                leave();
+                take(due);
+            }
+            lane.fetch(shard, request, freesRecords, then);
+            freesRecords = false;
+        }
+
+        public void endWait() {
+            lane.endWait(shard);
+        }
+
+        /** Notes for the next fetch that the records of the last answer are written. */
+        public void freeRecords() {
+            freesRecords = true;
+        }
+
+        /** Ends the shard's session. No fetch may be open. */
+        public void leave() {
+            lane.leave(shard);
+        }
+
+        /** The lane's connection, for other requests than fetches. */
+        public LeaderCalls calls() {
+            return lane.calls();
+        }
+    }
+}
