@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.data.follow.lane.IdleWait;
 import io.ottla.broker.control.link.InSyncCommands;
 import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
@@ -57,6 +58,8 @@ final class ReplicationWiring implements BrokerPart {
         return calls.getLast();
     }
 
+private boolean isOttla(int brokerId) { BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId); return broker != null && broker.heals(); }
+
     private boolean isFenced(int brokerId) {
         BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId);
         return broker == null || broker.fenced();
@@ -112,8 +115,8 @@ final class ReplicationWiring implements BrokerPart {
                 values.intValue("num.replica.fetchers"),
                 service.partitions().shards().size(),
                 Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
-        Lanes lanes = new Lanes(
-                limits,
+        IdleWait idle = IdleWait.of(values.longValue("replica.lag.time.max.ms"), settings.timeoutMs(), this::isOttla);
+Lanes lanes = new Lanes(limits, idle,
                 network.server()::loop,
                 loop -> new LeaderCalls(
                         answers.noting(loop.connections(peers, node.random())),

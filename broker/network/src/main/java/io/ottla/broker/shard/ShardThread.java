@@ -43,6 +43,7 @@ final class ShardThread {
     private final AtomicBoolean held = new AtomicBoolean();
     private final AtomicBoolean sleeping = new AtomicBoolean();
     private volatile long sleepsUntilMs;
+private long sleepMaxMs = Pauses.SLEEP_MAX_MS;
     private volatile boolean stopping;
     private volatile boolean broken;
     private volatile boolean admitsVisitors = true;
@@ -120,6 +121,15 @@ final class ShardThread {
         }
     }
 
+/** Lets the thread sleep until its next timer. Called before {@link #start}. */
+void relyOnPulse() { sleepMaxMs = Long.MAX_VALUE; }
+
+/** Notes that the shard could run now, unless it is in a turn. */
+void pulse() { if (held.compareAndSet(false, true)) {
+shard.wasPaused(pauses.pausedMs(steadyMs(), Pauses.SLEEP_MAX_MS));
+long nextTimerMs = shard.nextTimerMs(); letGo();
+if (shard.hasMessages() || nextTimerMs < sleepsUntilMs) { wakeIfAsleep(); } } }
+
     private void run() {
         while (!broken && (!stopping || shard.hasMessages())) {
             if (!held.compareAndSet(false, true)) {
@@ -132,7 +142,7 @@ final class ShardThread {
                 long nextTimerMs = shard.nextTimerMs();
                 sleeping(nextTimerMs);
                 letGo();
-                sleep(Math.min(nextTimerMs - steadyMs(), Pauses.SLEEP_MAX_MS), !shard.hasMessages());
+                sleep(Math.min(nextTimerMs - steadyMs(), sleepMaxMs), !shard.hasMessages());
             }
         }
         while (!broken && !held.compareAndSet(false, true)) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.shard;
 
+import java.util.Optional;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import java.time.Duration;
@@ -17,8 +18,9 @@ public final class Shards implements AutoCloseable {
     private final List<Shard> shards;
     private final List<ShardThread> threads;
     private final ThreadLocal<SendBurst> bursts;
+private final Optional<Pulse> pulse;
 
-    private Shards(List<Shard> shards, List<ShardThread> threads, ThreadLocal<SendBurst> bursts) {
+    private Shards(List<Shard> shards, List<ShardThread> threads, ThreadLocal<SendBurst> bursts, Optional<Pulse> pulse) { this.pulse = pulse;
         this.shards = shards;
         this.threads = threads;
         this.bursts = bursts;
@@ -26,7 +28,7 @@ public final class Shards implements AutoCloseable {
 
     /** Creates shards without threads. For tests and simulations, which call the shards on their own thread. */
     public static Shards withoutThreads(int count, int inboxCapacity) {
-        return new Shards(newShards(count, inboxCapacity), List.of(), ThreadLocal.withInitial(SendBurst::new));
+        return new Shards(newShards(count, inboxCapacity), List.of(), ThreadLocal.withInitial(SendBurst::new), Optional.empty());
     }
 
     /** Starts {@code count} shards, each with its own thread. */
@@ -43,8 +45,10 @@ public final class Shards implements AutoCloseable {
         List<ShardThread> threads = shards.stream()
                 .map(shard -> new ShardThread(name, shard, clockMs, bursts, onFatal))
                 .toList();
+Optional<Pulse> pulse = count > 1 ? Optional.of(new Pulse(name, threads)) : Optional.empty();
+pulse.ifPresent(Pulse::start);
         threads.forEach(ShardThread::start);
-        return new Shards(shards, threads, bursts);
+        return new Shards(shards, threads, bursts, pulse);
     }
 
     /**
@@ -94,6 +98,7 @@ public final class Shards implements AutoCloseable {
     /** Lets each shard handle the messages sent so far, and ends the threads. */
     @Override
     public void close() {
+pulse.ifPresent(Pulse::stop);
         threads.forEach(ShardThread::stop);
         for (ShardThread thread : threads) {
             if (!thread.awaitEnd(STOP_PATIENCE)) {

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 final class Silences {
     static final int ROUNDS_UNTIL_UNREACHED = 10;
 
-    /** A follower's fetch usually waits for one round at most. */
+    /** A follower's fetch waits for less than this, even on an idle lane. */
     private static final int ROUNDS_UNTIL_PROBE = 3;
 
     private final SortedMap<Integer, Silence> silences = new TreeMap<>();

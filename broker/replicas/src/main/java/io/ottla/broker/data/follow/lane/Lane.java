@@ -25,7 +25,7 @@ final class Lane {
     private final int leader;
     private final PeerLoop loop;
     private final LeaderCalls calls;
-    private final LaneCount.Meter meter;
+    private final LaneCount.Meter meter; private final IdleWait idle;
     private final MergedSession session = new MergedSession();
     /** The receivers of the open fetches, by shard. */
     private final Map<Integer, Consumer<Outcome<FetchResponse>>> receivers = new LinkedHashMap<>();
@@ -40,9 +40,11 @@ final class Lane {
 
     private State state = State.READY;
     private long answeredMs;
+/** The last time at which a request or an answer had news. */
+private long newsMs;
     private boolean hasTimer;
 
-    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count) {
+    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count, IdleWait idle) { this.idle = idle;
         this.leader = leader;
         this.loop = loop;
         this.calls = calls;
@@ -120,15 +122,20 @@ final class Lane {
         long nowMs = loop.steadyMs();
         long waitMs = session.awaitsShard() ? answeredMs + PATIENCE_MS - nowMs : 0;
         if (waitMs <= 0) {
-            state = State.OPEN;
-            readers.clear();
-            calls.fetch(leader, session.next(nowMs), outcome -> onLoop(() -> ended(outcome)));
+            send(nowMs);
         } else if (!hasTimer) {
             hasTimer = true;
             // The shards have usually run on this thread, and their fetches are queued. A timer would cost a wake-up.
             onLoop(() -> awaitShards(waitMs));
         }
     }
+
+private void send(long nowMs) {
+state = State.OPEN; readers.clear();
+FetchRequest request = session.next(nowMs);
+if (!request.topics().isEmpty() || request.maxWaitMs() == 0) { newsMs = nowMs; }
+request.maxWaitMs(idle.waitMs(leader, request, nowMs - newsMs));
+calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome))); }
 
     private void awaitShards(long waitMs) {
         hasTimer = state == State.READY;
@@ -146,6 +153,7 @@ final class Lane {
         if (outcome instanceof Outcome.Answered<FetchResponse> answer
                 && answer.response().errorCode() == ErrorCode.NONE.code()) {
             List<MergedSession.Part> parts = session.answered(answer.response(), answeredMs);
+newsMs = answer.response().responses().isEmpty() ? newsMs : answeredMs;
             meter.answered(parts, answeredMs);
             for (MergedSession.Part part : parts) {
                 readers.set(part.shard(), part.recordBytes() > 0);

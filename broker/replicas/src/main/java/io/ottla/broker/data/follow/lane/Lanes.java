@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 
 /** All lanes of a broker. Each is made at its first use. Any thread may use this class. */
 public final class Lanes implements AutoCloseable {
-    private final LaneLimits limits;
+    private final LaneLimits limits; private final IdleWait idle;
     private final IntFunction<PeerLoop> loops;
     private final Function<PeerLoop, LeaderCalls> connect;
     private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
@@ -30,8 +30,8 @@ public final class Lanes implements AutoCloseable {
      * @param loops takes the index of a lane
      * @param connect returns new connections
      */
-    public Lanes(LaneLimits limits, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
-        this.limits = limits;
+    public Lanes(LaneLimits limits, IdleWait idle, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
+        this.limits = limits; this.idle = idle;
         this.loops = loops;
         this.connect = connect;
     }
@@ -83,7 +83,7 @@ public final class Lanes implements AutoCloseable {
             Connections own = connectionsOf(next);
             index = next;
             lane = lanes.computeIfAbsent(
-                    new Key(leader, next), any -> new Lane(leader, own.loop(), own.calls(), count));
+                    new Key(leader, next), any -> new Lane(leader, own.loop(), own.calls(), count, idle));
         }
 
         /** @param then runs on any thread */

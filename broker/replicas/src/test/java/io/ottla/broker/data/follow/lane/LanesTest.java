@@ -110,6 +110,11 @@ class LanesTest {
         assertThat(leader.offsets).containsOnlyKeys(0, 1, 2, 3);
     }
 
+@Test void anIdleLaneWaitsLongerUntilItsNextRecord() {
+loop.advance(IdleWait.AFTER_MS); leader.answer(0); assertThat(leader.waitMs).isEqualTo(1_400);
+
+leader.answer(10, 1); assertThat(leader.waitMs).isEqualTo(WAIT_MS); }
+
     private void answerAll(int bytes, long forMs) {
         for (long ms = 0; ms < forMs; ms += 100) {
             loop.advance(100);
@@ -131,7 +136,7 @@ class LanesTest {
         private final int partition;
         private final Lanes.Seat seat;
         private int session;
-        private long offset;
+        private long offset; private long askedOffset;
         private int answers;
         private boolean isLate;
 
@@ -143,8 +148,10 @@ class LanesTest {
         void fetch() {
             FetchPartition position = new FetchPartition().partition(partition).fetchOffset(offset);
             FetchTopic topic = new FetchTopic().topicId(TOPIC).partitions(List.of(position));
+List<FetchTopic> changed = session != 0 && offset == askedOffset ? List.of() : List.of(topic);
+askedOffset = offset;
             seat.freeRecords();
-            seat.fetch(new FetchRequest().sessionId(session).maxWaitMs(WAIT_MS).topics(List.of(topic)), this::take);
+            seat.fetch(new FetchRequest().sessionId(session).maxWaitMs(WAIT_MS).topics(changed), this::take);
         }
 
         private void take(Outcome<FetchResponse> outcome) {
@@ -170,7 +177,7 @@ class LanesTest {
         private Consumer<Outcome<FetchResponse>> receiver;
 
         private int hurries;
-        private int frees;
+        private int frees; private int waitMs;
 
         @Override
         @SuppressWarnings("unchecked")
@@ -180,6 +187,7 @@ class LanesTest {
                 return;
             }
             assertThat(receiver).as("the open fetch").isNull();
+waitMs = request.maxWaitMs();
             receiver = outcome -> then.accept((Outcome<R>) outcome);
             if (request.sessionId() == 0) {
                 offsets.clear();

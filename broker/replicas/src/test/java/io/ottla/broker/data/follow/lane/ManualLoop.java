@@ -26,7 +26,7 @@ public final class ManualLoop implements PeerLoop {
     /** Lanes on this loop, for a broker whose answers count as large from 1,000 bytes on. */
     public Lanes lanes(int shards, Supplier<PeerCalls> peers, LongSupplier brokerEpoch) {
         return new Lanes(
-                LaneLimits.of(1, shards, 2_000),
+                LaneLimits.of(1, shards, 2_000), IdleWait.of(30_000, 30_000, leader -> true),
                 index -> this,
                 loop -> new LeaderCalls(
                         peers.get(), id -> Optional.of(new PeerAddress("leader", 1)), 1, brokerEpoch, 30_000));
