@@ -83,7 +83,8 @@ public final class ShardFollower implements PartitionWatcher {
 
     /** Ends an unfinished copy that was elected. Its log is now the partition's, and must not be cut for its gaps. */
     private void acceptGaps(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) != partition) {
+        if (table.online(partition.name()) != partition
+                || partition.log().cuts().gaps().unfinishedSource().isEmpty()) {
             return;
         }
         LOG.warn(
