@@ -119,6 +119,11 @@ final class LeaderFetcher {
         ReplicaId replica = partition.id();
         copied.remove(replica);
         session.exclude(replica);
+        if (request.state() == RequestCycle.State.OPEN) {
+            // The lane repeats the partition's position in each of its requests, until this fetch has ended.
+            request.hurried();
+            leaders.endWait(leader);
+        }
     }
 
     /** Runs {@code task} when the request that is open now has ended. */

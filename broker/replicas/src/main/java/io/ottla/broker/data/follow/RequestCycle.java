@@ -7,7 +7,7 @@ import io.ottla.storage.Invariant;
  *
  * <pre>
  *   READY   ──sent──────────────────────────► OPEN
- *   OPEN    ──more partitions to copy───────► HURRIED
+ *   OPEN    ──other partitions to copy──────► HURRIED
  *   OPEN, HURRIED ──answered, or failed─────► READY
  *   READY   ──the last request has failed───► PAUSED
  *   PAUSED  ──the pause is over─────────────► READY

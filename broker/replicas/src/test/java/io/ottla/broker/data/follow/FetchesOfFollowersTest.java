@@ -30,6 +30,8 @@ class FetchesOfFollowersTest {
     private final List<Runnable> fetches = new ArrayList<>();
 
     private long brokerEpoch = 5;
+    private Uuid topic;
+    private int hurries;
 
     private void follow() {
         new CopiedPartitions(
@@ -37,7 +39,7 @@ class FetchesOfFollowersTest {
                         SETTINGS,
                         new CopyThrottle(broker.service.views()::current))
                 .start(broker.service.partitions(), broker.service::storeRecoveryPoint, Optional.empty());
-        Uuid topic = broker.createTopic("topic", 1);
+        topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
     }
 
@@ -65,6 +67,16 @@ class FetchesOfFollowersTest {
         assertThat(fetches).hasSize(2);
     }
 
+    @Test
+    void theOpenFetchIsHurriedWhenAPartitionLeavesIt() {
+        follow();
+        assertThat(hurries).isZero();
+
+        broker.elect(topic, 0, SimulatedBroker.NODE_ID);
+
+        assertThat(hurries).isOne();
+    }
+
     private void fillInbox() {
         try {
             while (true) {
@@ -81,6 +93,8 @@ class FetchesOfFollowersTest {
         public <R> void call(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
             if (call.api() == ApiKey.FETCH) {
                 fetches.add(() -> then.accept(new Outcome.TimedOut<>()));
+            } else {
+                hurries++;
             }
         }
 

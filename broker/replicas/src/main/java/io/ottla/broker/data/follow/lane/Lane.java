@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries the fetches of several shards to one leader, in one request at a time. Any thread may call it; its loop owns
@@ -22,10 +24,13 @@ import java.util.function.Consumer;
 final class Lane {
     static final int PATIENCE_MS = 20;
 
+    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+
     private final int leader;
     private final PeerLoop loop;
     private final LeaderCalls calls;
-    private final LaneCount.Meter meter; private final IdleWait idle;
+    private final LaneCount.Meter meter;
+    private final IdleWait idle;
     private final MergedSession session = new MergedSession();
     /** The receivers of the open fetches, by shard. */
     private final Map<Integer, Consumer<Outcome<FetchResponse>>> receivers = new LinkedHashMap<>();
@@ -40,11 +45,13 @@ final class Lane {
 
     private State state = State.READY;
     private long answeredMs;
-/** The last time at which a request or an answer had news. */
-private long newsMs;
+    /** The last time at which a request or an answer had news. */
+    private long newsMs;
+
     private boolean hasTimer;
 
-    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count, IdleWait idle) { this.idle = idle;
+    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count, IdleWait idle) {
+        this.idle = idle;
         this.leader = leader;
         this.loop = loop;
         this.calls = calls;
@@ -122,7 +129,13 @@ private long newsMs;
         long nowMs = loop.steadyMs();
         long waitMs = session.awaitsShard() ? answeredMs + PATIENCE_MS - nowMs : 0;
         if (waitMs <= 0) {
-            send(nowMs);
+            try {
+                send(nowMs);
+            } catch (RuntimeException unforeseen) {
+                // Nothing else would end the fetches of the shards.
+                LOG.error("Could not send a fetch to broker {}, and tries again", leader, unforeseen);
+                ended(new Outcome.Disconnected<>("this broker has failed to send the request"));
+            }
         } else if (!hasTimer) {
             hasTimer = true;
             // The shards have usually run on this thread, and their fetches are queued. A timer would cost a wake-up.
@@ -130,12 +143,20 @@ private long newsMs;
         }
     }
 
-private void send(long nowMs) {
-state = State.OPEN; readers.clear();
-FetchRequest request = session.next(nowMs);
-if (!request.topics().isEmpty() || request.maxWaitMs() == 0) { newsMs = nowMs; }
-request.maxWaitMs(idle.waitMs(leader, request, nowMs - newsMs));
-calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome))); }
+    private void send(long nowMs) {
+        state = State.OPEN;
+        readers.clear();
+        FetchRequest request = session.next(nowMs);
+        if (!request.topics().isEmpty() || request.maxWaitMs() == 0) {
+            newsMs = nowMs;
+        }
+        request.maxWaitMs(idle.waitMs(leader, request, nowMs - newsMs));
+        if (session.lacksShard() && !idle.canBeHurried().test(leader)) {
+            // The late shard can confirm its records only after this wait.
+            request.maxWaitMs(Math.min(request.maxWaitMs(), PATIENCE_MS));
+        }
+        calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome)));
+    }
 
     private void awaitShards(long waitMs) {
         hasTimer = state == State.READY;
@@ -153,12 +174,18 @@ calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome))); }
         if (outcome instanceof Outcome.Answered<FetchResponse> answer
                 && answer.response().errorCode() == ErrorCode.NONE.code()) {
             List<MergedSession.Part> parts = session.answered(answer.response(), answeredMs);
-newsMs = answer.response().responses().isEmpty() ? newsMs : answeredMs;
+            newsMs = answer.response().responses().isEmpty() ? newsMs : answeredMs;
             meter.answered(parts, answeredMs);
             for (MergedSession.Part part : parts) {
                 readers.set(part.shard(), part.recordBytes() > 0);
                 receivers.remove(part.shard()).accept(new Outcome.Answered<>(part.response(), answer.version()));
             }
+            // Shards may have run on this thread. They have held each other up, but the wait for them begins only now.
+            long nowMs = loop.steadyMs();
+            if (nowMs - answeredMs >= PATIENCE_MS) {
+                meter.cameLate();
+            }
+            answeredMs = nowMs;
             // The fetches that these shards have just queued come first.
             onLoop(this::goOn);
         } else {

@@ -12,6 +12,7 @@ import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,6 +153,11 @@ final class MergedSession {
         return member != null && member.state == State.ABSENT;
     }
 
+    /** True if a request has left without a shard that is still late. */
+    boolean lacksShard() {
+        return has(State.ABSENT);
+    }
+
     boolean hasFetches() {
         return has(State.WAITING);
     }
@@ -190,6 +196,8 @@ final class MergedSession {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             members.removeIf(member -> member.state == State.ABSENT);
             restart();
+            // A leader without room for a session fills each answer in the order of the request.
+            Collections.rotate(members, 1);
             members.forEach(this::changeAll);
         }
         addChanges(request);

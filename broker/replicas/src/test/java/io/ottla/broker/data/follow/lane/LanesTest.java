@@ -82,6 +82,62 @@ class LanesTest {
     }
 
     @Test
+    void aLeaderThatCannotBeHurriedWaitsOnlyBrieflyWithoutALateShard() {
+        loop.leadersCanBeHurried = false;
+        shards.get(1).isLate = true;
+        leader.answer(10, 1);
+        loop.advance(Lane.PATIENCE_MS);
+        assertThat(leader.waitMs).isEqualTo(Lane.PATIENCE_MS);
+
+        shards.get(1).fetch();
+        leader.answer(0);
+        assertThat(leader.waitMs).isEqualTo(WAIT_MS);
+    }
+
+    @Test
+    void shardsThatWorkLongOnTheLanesThreadAreAllInTheNextRequest() {
+        shards.forEach(shard -> shard.workMs = Lane.PATIENCE_MS);
+        leader.answer(10, 1, 2, 3);
+
+        assertThat(leader.offsets).isEqualTo(Map.of(0, 0L, 1, 10L, 2, 10L, 3, 10L));
+        assertThat(leader.frees).isOne();
+        assertThat(leader.hurries).isZero();
+    }
+
+    @Test
+    void shardsThatKeepWorkingLongGetMoreLanes() {
+        shards.forEach(shard -> shard.workMs = Lane.PATIENCE_MS);
+        for (int answers = 0; answers < 100 && connections.size() == 1; answers++) {
+            leader.answer(10, 0, 1);
+        }
+
+        assertThat(connections).hasSize(2);
+    }
+
+    /** The first partitions may fill each answer. */
+    @Test
+    void withoutASessionTheShardsComeFirstByTurns() {
+        leader.sessionId = 0;
+        leader.end(new Outcome.TimedOut<>());
+        List<Integer> firsts = new ArrayList<>();
+        while (firsts.size() < shards.size()) {
+            leader.answer(0, 0, 1, 2, 3);
+            firsts.add(leader.topics.getFirst().partitions().getFirst().partition());
+        }
+
+        assertThat(firsts).containsExactlyInAnyOrder(0, 1, 2, 3);
+    }
+
+    @Test
+    void aRequestThatCannotBeSentEndsAllFetches() {
+        leader.failsOnce = true;
+        leader.answer(10, 1);
+
+        assertThat(shards).extracting(shard -> shard.answers).containsExactly(1, 2, 1, 1);
+        assertThat(leader.receiver).isNotNull();
+    }
+
+    @Test
     void aShardWithoutPartitionsHoldsNobodyUp() {
         shards.get(1).isLate = true;
         leader.answer(10, 1);
@@ -110,10 +166,15 @@ class LanesTest {
         assertThat(leader.offsets).containsOnlyKeys(0, 1, 2, 3);
     }
 
-@Test void anIdleLaneWaitsLongerUntilItsNextRecord() {
-loop.advance(IdleWait.AFTER_MS); leader.answer(0); assertThat(leader.waitMs).isEqualTo(1_400);
+    @Test
+    void anIdleLaneWaitsLongerUntilItsNextRecord() {
+        loop.advance(IdleWait.AFTER_MS);
+        leader.answer(0);
+        assertThat(leader.waitMs).isEqualTo(1_400);
 
-leader.answer(10, 1); assertThat(leader.waitMs).isEqualTo(WAIT_MS); }
+        leader.answer(10, 1);
+        assertThat(leader.waitMs).isEqualTo(WAIT_MS);
+    }
 
     private void answerAll(int bytes, long forMs) {
         for (long ms = 0; ms < forMs; ms += 100) {
@@ -136,9 +197,11 @@ leader.answer(10, 1); assertThat(leader.waitMs).isEqualTo(WAIT_MS); }
         private final int partition;
         private final Lanes.Seat seat;
         private int session;
-        private long offset; private long askedOffset;
+        private long offset;
+        private long askedOffset;
         private int answers;
         private boolean isLate;
+        private int workMs;
 
         Fetcher(int shard) {
             partition = shard;
@@ -148,14 +211,15 @@ leader.answer(10, 1); assertThat(leader.waitMs).isEqualTo(WAIT_MS); }
         void fetch() {
             FetchPartition position = new FetchPartition().partition(partition).fetchOffset(offset);
             FetchTopic topic = new FetchTopic().topicId(TOPIC).partitions(List.of(position));
-List<FetchTopic> changed = session != 0 && offset == askedOffset ? List.of() : List.of(topic);
-askedOffset = offset;
+            List<FetchTopic> changed = session != 0 && offset == askedOffset ? List.of() : List.of(topic);
+            askedOffset = offset;
             seat.freeRecords();
             seat.fetch(new FetchRequest().sessionId(session).maxWaitMs(WAIT_MS).topics(changed), this::take);
         }
 
         private void take(Outcome<FetchResponse> outcome) {
             answers++;
+            loop.advance(workMs);
             FetchResponse response =
                     outcome instanceof Outcome.Answered<FetchResponse> answer ? answer.response() : new FetchResponse();
             session = response.sessionId();
@@ -177,7 +241,11 @@ askedOffset = offset;
         private Consumer<Outcome<FetchResponse>> receiver;
 
         private int hurries;
-        private int frees; private int waitMs;
+        private int frees;
+        private int waitMs;
+        private List<FetchTopic> topics;
+        private int sessionId = 7;
+        private boolean failsOnce;
 
         @Override
         @SuppressWarnings("unchecked")
@@ -187,7 +255,12 @@ askedOffset = offset;
                 return;
             }
             assertThat(receiver).as("the open fetch").isNull();
-waitMs = request.maxWaitMs();
+            if (failsOnce) {
+                failsOnce = false;
+                throw new IllegalStateException("a failure for the test");
+            }
+            waitMs = request.maxWaitMs();
+            topics = request.topics();
             receiver = outcome -> then.accept((Outcome<R>) outcome);
             if (request.sessionId() == 0) {
                 offsets.clear();
@@ -200,7 +273,7 @@ waitMs = request.maxWaitMs();
 
         void answer(int bytes, Integer... partitions) {
             FetchResponse response = new FetchResponse()
-                    .sessionId(7)
+                    .sessionId(sessionId)
                     .responses(Stream.of(partitions)
                             .map(partition -> new PartitionData()
                                     .partitionIndex(partition)

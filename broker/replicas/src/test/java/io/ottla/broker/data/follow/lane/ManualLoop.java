@@ -22,11 +22,13 @@ public final class ManualLoop implements PeerLoop {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueMs));
     private long nowMs;
+    boolean leadersCanBeHurried = true;
 
     /** Lanes on this loop, for a broker whose answers count as large from 1,000 bytes on. */
     public Lanes lanes(int shards, Supplier<PeerCalls> peers, LongSupplier brokerEpoch) {
         return new Lanes(
-                LaneLimits.of(1, shards, 2_000), IdleWait.of(30_000, 30_000, leader -> true),
+                LaneLimits.of(1, shards, 2_000),
+                IdleWait.of(30_000, 30_000, leader -> leadersCanBeHurried),
                 index -> this,
                 loop -> new LeaderCalls(
                         peers.get(), id -> Optional.of(new PeerAddress("leader", 1)), 1, brokerEpoch, 30_000));
