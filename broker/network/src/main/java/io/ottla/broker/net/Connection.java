@@ -53,13 +53,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
-    /** A request that was read, and waits for a place, or for the answers to those of another pipeline. Usually null. */
+    /** A request that was read, and waits for a place, a move, or the answers of another pipeline. Usually null. */
     private ByteBuf waitingFrame;
     /** Null unless the connection was accepted without a place, and has sent no request yet. */
     private AcceptGate.Claim placeClaim;
 
     private State state = State.OPEN;
     private boolean inReadBurst;
+    private boolean isDiscarded;
 
     /** @param login null on a listener without logins */
     Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop first, Login login) {
@@ -172,6 +173,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     @Override
     public void frame(ByteBuf frame) {
+        if (loop.isMoving()) {
+            // The tasks of this request could overtake each other on their way to the other loop.
+            waitingFrame = frame;
+            return;
+        }
         beginBurst();
         if (mustAskForPlace()) {
             waitingFrame = frame;
@@ -417,8 +423,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         discard();
     }
 
-    /** Frees all that a closed connection holds. */
+    /** Frees all that a closed connection holds. A second call does nothing. */
     void discard() {
+        if (isDiscarded) {
+            return;
+        }
+        isDiscarded = true;
         state = State.CLOSED;
         endBurst();
         reader.discard();

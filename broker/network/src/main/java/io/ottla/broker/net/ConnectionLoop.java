@@ -94,6 +94,8 @@ final class ConnectionLoop implements Executor {
 
     private void leaveFor(IoLoop target) {
         if (!channel.isOpen()) {
+            // Netty may have removed the handlers before it could tell them of the end.
+            connection.discard();
             settle();
             return;
         }

@@ -10,11 +10,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,19 +31,21 @@ import org.slf4j.LoggerFactory;
 final class IoLoops {
     private static final Logger LOG = LoggerFactory.getLogger(IoLoops.class);
     private static final long CHECK_MS = 500;
+    private static final double IDLE_LOAD = 0.01;
 
     private final int max;
     private final ByteBufAllocator pool;
     private final ThreadFactory threads = new DefaultThreadFactory("ottla-io");
     private final EventLoopGroup group;
-    private final List<IoLoop> loops = new CopyOnWriteArrayList<>();
-    private final List<Consumer<IoLoop>> orders = new ArrayList<>();
+    private final AtomicReference<State> state;
     private final AtomicInteger turn = new AtomicInteger();
     /** Owned by the first loop. */
     private final LoopPlan plan;
 
     private volatile int serving;
-    private volatile boolean hasEnded;
+
+    /** Replaced whole, so that each order meets each loop once, and no loop is added after the end. */
+    private record State(List<IoLoop> loops, List<Consumer<IoLoop>> orders, boolean hasEnded) {}
 
     IoLoops(ServerSettings settings, ByteBufAllocator pool) {
         this.max = settings.ioThreads();
@@ -54,7 +58,9 @@ final class IoLoops {
                 return inTurn().register(channel);
             }
         };
-        group.forEach(loop -> loops.add(new IoLoop((EventLoop) loop, pool)));
+        List<IoLoop> first = new ArrayList<>();
+        group.forEach(loop -> first.add(new IoLoop((EventLoop) loop, pool)));
+        this.state = new AtomicReference<>(new State(List.copyOf(first), List.of(), false));
     }
 
     /** Chooses among the loops that serve connections. */
@@ -72,63 +78,98 @@ final class IoLoops {
     }
 
     IoLoop of(EventLoop eventLoop) {
-        return loops.stream()
+        return state.get().loops().stream()
                 .filter(loop -> loop.eventLoop().equals(eventLoop))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Returns a different loop for each index, as far as the limit allows. */
-    synchronized IoLoop at(int index) {
+    IoLoop at(int index) {
+        State now = state.get();
         try {
-            while (loops.size() <= index % max && !hasEnded) {
-                IoLoop added = new IoLoop(new NioEventLoopGroup(1, threads).next(), pool);
-                orders.forEach(order -> order.accept(added));
-                loops.add(added);
+            while (now.loops().size() <= index % max && !now.hasEnded()) {
+                tryToAddLoop(now);
+                now = state.get();
             }
-        } catch (IllegalStateException noFile) {
-            LOG.debug("Could not start another I/O loop", noFile);
+        } catch (IllegalStateException | RejectedExecutionException noFileOrEnded) {
+            LOG.debug("Could not start another I/O loop", noFileOrEnded);
         }
-        return loops.get(index % max % loops.size());
+        return now.loops().get(index % max % now.loops().size());
+    }
+
+    private void tryToAddLoop(State before) {
+        // Only the interface declares next() in the same way in Netty 4.1 and 4.2.
+        EventLoopGroup single = new NioEventLoopGroup(1, threads);
+        IoLoop added = new IoLoop(single.next(), pool);
+        if (state.compareAndSet(before, new State(with(before.loops(), added), before.orders(), false))) {
+            before.orders().forEach(order -> order.accept(added));
+        } else {
+            added.release();
+            var unused = single.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private static <T> List<T> with(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 
     /** Applies an order to each loop, also to those that start later. */
-    synchronized void forAll(Consumer<IoLoop> order) {
-        orders.add(order);
-        loops.forEach(order);
+    void forAll(Consumer<IoLoop> order) {
+        state.updateAndGet(now -> new State(now.loops(), with(now.orders(), order), now.hasEnded()))
+                .loops()
+                .forEach(order);
     }
 
     /** Begins to move connections by the load, unless the number of loops is fixed. */
     void followLoad() {
         if (serving < max) {
             forAll(loop -> loop.eventLoop().execute(loop.load()::begin));
-            LoopTimers.every(loops.getFirst().eventLoop(), CHECK_MS, TimeUnit.MILLISECONDS, this::balance);
+            LoopTimers.every(
+                    state.get().loops().getFirst().eventLoop(),
+                    CHECK_MS,
+                    TimeUnit.MILLISECONDS,
+                    () -> balance(takeLoads()));
         }
     }
 
-    private void balance() {
+    private double[] takeLoads() {
+        List<IoLoop> loops = state.get().loops();
         double[] loads = new double[max];
         for (int index = 0; index < loops.size(); index++) {
             loads[index] = loops.get(index).load().take();
         }
+        return loads;
+    }
+
+    /** Moves connections by the load of each loop. Called on the first loop. */
+    void balance(double[] loads) {
         for (LoopPlan.Move move : plan.next(index -> loads[index])) {
-            IoLoop from = at(move.from());
-            IoLoop to = at(move.to());
-            LateTasks.offer(from.eventLoop(), () -> from.handOver(move.amount(), to));
+            begin(move);
+        }
+        // A connection moves only after a response. By then, its target may have ceased to serve.
+        for (int spare = Math.max(serving, plan.serving()); spare < loads.length; spare++) {
+            if (loads[spare] > IDLE_LOAD) {
+                begin(new LoopPlan.Move(spare, spare % plan.serving(), LoopPlan.Amount.ALL));
+            }
         }
         serving = plan.serving();
     }
 
+    private void begin(LoopPlan.Move move) {
+        IoLoop from = at(move.from());
+        IoLoop to = at(move.to());
+        LateTasks.offer(from.eventLoop(), () -> from.handOver(move.amount(), to));
+    }
+
     boolean hasEnded() {
-        return hasEnded;
+        return state.get().hasEnded();
     }
 
     /** Ends the loops, and waits for them. */
     void end(Duration patience) {
-        synchronized (this) {
-            hasEnded = true;
-        }
-        loops.stream()
+        State last = state.updateAndGet(now -> new State(now.loops(), now.orders(), true));
+        last.loops().stream()
                 .map(loop -> loop.eventLoop().shutdownGracefully(0, patience.toMillis(), TimeUnit.MILLISECONDS))
                 .toList()
                 .forEach(ended -> ended.awaitUninterruptibly(patience.toMillis()));

@@ -207,6 +207,7 @@ public final class NetworkServer implements AutoCloseable {
 
     /** Begins to accept connections. */
     public void accept() {
+        loops.followLoad();
         accept(LOGIN_PATIENCE_MS);
     }
 
@@ -219,7 +220,6 @@ public final class NetworkServer implements AutoCloseable {
         if (hasLogins) {
             loops.forAll(loop -> loop.closeStrangers(loginPatienceMs));
         }
-        loops.followLoad();
         serverChannels.forEach(channel -> channel.config().setAutoRead(true));
     }
 

@@ -2,15 +2,19 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsLibrary;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
+import io.ottla.testkit.Await;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -83,6 +87,51 @@ class MovedConnectionTest {
             }
             server.awaitConnections(0);
             server.awaitNoRequestBytes();
+        }
+    }
+
+    @Test
+    void aFailedWriteBeforeAMoveFreesTheUnfinishedRequest() throws Exception {
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect()) {
+            client.send("first");
+            Exchange first = server.next();
+            client.sendBytes(Arrays.copyOf(FrameClient.frame(new byte[1_000]), 500));
+            server.awaitRequestBytes(1_000);
+
+            server.swapLoops();
+            first.answer(RawResponse.of(new byte[16 << 20]));
+            assertThat(client.socket().getInputStream().read()).isNotNegative();
+            client.reset();
+
+            Await.until(Duration.ofSeconds(30), () -> "free memory", () -> server.requestBytesInFlight() == 0);
+        }
+    }
+
+    /** Netty reads a socket once more after a pause, if it had found the socket ready before. */
+    @Test
+    void aRequestThatEndsDuringAMoveIsHandledAfterIt() throws Exception {
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect()) {
+            client.send("first");
+            Exchange first = server.next();
+            EventLoop former = first.connectionLoop();
+            byte[] second = FrameClient.frame("second".getBytes(StandardCharsets.UTF_8));
+            server.swapLoops();
+
+            Callable<Integer> handledDuringMove = () -> {
+                Connection connection = server.loops().of(former).connections().getFirst();
+                connection.reader().channelRead(null, Unpooled.wrappedBuffer(second, 0, 5));
+                first.answer(RawResponse.of("first"));
+                connection.reader().channelRead(null, Unpooled.wrappedBuffer(second, 5, 5));
+                connection.endBurst();
+                return server.requests.size();
+            };
+
+            assertThat(former.submit(handledDuringMove).get()).isZero();
+            Exchange next = server.next();
+            next.answer(RawResponse.of(TestServer.text(next)));
+            assertThat(List.of(client.readText(), client.readText())).containsExactly("first", "second");
         }
     }
 

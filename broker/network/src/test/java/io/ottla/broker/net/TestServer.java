@@ -114,6 +114,14 @@ final class TestServer implements AutoCloseable {
         server.accept();
     }
 
+    /** Creates a server whose loops do not measure their load. The test calls {@link IoLoops#balance}. */
+    TestServer(int loopsMin, int loopsMax) throws IOException {
+        ServerSettings fixed = settings(loopsMax, UNLIMITED, MAX_FRAME_BYTES);
+        var settings = new ServerSettings(loopsMax, fixed.sockets(), UNLIMITED, fixed.requests(), loopsMin);
+        this.server = NetworkServer.bind(LISTENERS, settings, ROOMY, this::handle, overloaded::get, metrics);
+        server.accept(LOGIN_PATIENCE_MS);
+    }
+
     private static ServerSettings settings(int loops, Connections connections, int maxFrameBytes) {
         return new ServerSettings(
                 loops,
@@ -143,6 +151,10 @@ final class TestServer implements AutoCloseable {
 
     InetSocketAddress address() {
         return server.listeners().getFirst().address();
+    }
+
+    IoLoops loops() {
+        return server.loops();
     }
 
     /** Asks each connection to move to the other I/O loop. */
