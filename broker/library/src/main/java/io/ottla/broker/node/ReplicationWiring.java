@@ -1,6 +1,5 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.data.follow.lane.IdleWait;
 import io.ottla.broker.control.link.InSyncCommands;
 import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
@@ -8,6 +7,7 @@ import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.CopyThrottle;
 import io.ottla.broker.data.follow.FollowSettings;
 import io.ottla.broker.data.follow.RemoteRecords;
+import io.ottla.broker.data.follow.lane.IdleWait;
 import io.ottla.broker.data.follow.lane.LaneLimits;
 import io.ottla.broker.data.follow.lane.Lanes;
 import io.ottla.broker.data.follow.lane.LeaderCalls;
@@ -58,7 +58,10 @@ final class ReplicationWiring implements BrokerPart {
         return calls.getLast();
     }
 
-private boolean isOttla(int brokerId) { BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId); return broker != null && broker.heals(); }
+    private boolean isOttla(int brokerId) {
+        BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId);
+        return broker != null && broker.heals();
+    }
 
     private boolean isFenced(int brokerId) {
         BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId);
@@ -116,7 +119,9 @@ private boolean isOttla(int brokerId) { BrokerRegistration broker = service.view
                 service.partitions().shards().size(),
                 Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
         IdleWait idle = IdleWait.of(values.longValue("replica.lag.time.max.ms"), settings.timeoutMs(), this::isOttla);
-Lanes lanes = new Lanes(limits, idle,
+        Lanes lanes = new Lanes(
+                limits,
+                idle,
                 network.server()::loop,
                 loop -> new LeaderCalls(
                         answers.noting(loop.connections(peers, node.random())),

@@ -1,9 +1,10 @@
 package io.ottla.broker.shard;
 
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import io.ottla.controller.Pauses;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
 /**
  * Tells idle shards that their process runs, so that they do not take a long sleep for a {@linkplain Pauses pause}. One
  * thread wakes up for that, instead of one for each shard. It takes no turns, so no disk can hold it up.
@@ -32,6 +33,10 @@ final class Pulse {
 
     void stop() {
         thread.interrupt();
-        try { thread.join(); } catch (InterruptedException e) { Thread.currentThread().interrupt(); }
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -43,7 +43,7 @@ final class ShardThread {
     private final AtomicBoolean held = new AtomicBoolean();
     private final AtomicBoolean sleeping = new AtomicBoolean();
     private volatile long sleepsUntilMs;
-private long sleepMaxMs = Pauses.SLEEP_MAX_MS;
+    private long sleepMaxMs = Pauses.SLEEP_MAX_MS;
     private volatile boolean stopping;
     private volatile boolean broken;
     private volatile boolean admitsVisitors = true;
@@ -121,14 +121,22 @@ private long sleepMaxMs = Pauses.SLEEP_MAX_MS;
         }
     }
 
-/** Lets the thread sleep until its next timer. Called before {@link #start}. */
-void relyOnPulse() { sleepMaxMs = Long.MAX_VALUE; }
+    /** Lets the thread sleep until its next timer. Called before {@link #start}. */
+    void relyOnPulse() {
+        sleepMaxMs = Long.MAX_VALUE;
+    }
 
-/** Notes that the shard could run now, unless it is in a turn. */
-void pulse() { if (held.compareAndSet(false, true)) {
-shard.wasPaused(pauses.pausedMs(steadyMs(), Pauses.SLEEP_MAX_MS));
-long nextTimerMs = shard.nextTimerMs(); letGo();
-if (shard.hasMessages() || nextTimerMs < sleepsUntilMs) { wakeIfAsleep(); } } }
+    /** Notes that the shard could run now, unless it is in a turn. */
+    void pulse() {
+        if (held.compareAndSet(false, true)) {
+            shard.wasPaused(pauses.pausedMs(steadyMs(), Pauses.SLEEP_MAX_MS));
+            long nextTimerMs = shard.nextTimerMs();
+            letGo();
+            if (shard.hasMessages() || nextTimerMs < sleepsUntilMs) {
+                wakeIfAsleep();
+            }
+        }
+    }
 
     private void run() {
         while (!broken && (!stopping || shard.hasMessages())) {

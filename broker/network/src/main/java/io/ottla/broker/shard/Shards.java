@@ -1,10 +1,10 @@
 package io.ottla.broker.shard;
 
-import java.util.Optional;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -18,9 +18,11 @@ public final class Shards implements AutoCloseable {
     private final List<Shard> shards;
     private final List<ShardThread> threads;
     private final ThreadLocal<SendBurst> bursts;
-private final Optional<Pulse> pulse;
+    private final Optional<Pulse> pulse;
 
-    private Shards(List<Shard> shards, List<ShardThread> threads, ThreadLocal<SendBurst> bursts, Optional<Pulse> pulse) { this.pulse = pulse;
+    private Shards(
+            List<Shard> shards, List<ShardThread> threads, ThreadLocal<SendBurst> bursts, Optional<Pulse> pulse) {
+        this.pulse = pulse;
         this.shards = shards;
         this.threads = threads;
         this.bursts = bursts;
@@ -28,7 +30,8 @@ private final Optional<Pulse> pulse;
 
     /** Creates shards without threads. For tests and simulations, which call the shards on their own thread. */
     public static Shards withoutThreads(int count, int inboxCapacity) {
-        return new Shards(newShards(count, inboxCapacity), List.of(), ThreadLocal.withInitial(SendBurst::new), Optional.empty());
+        return new Shards(
+                newShards(count, inboxCapacity), List.of(), ThreadLocal.withInitial(SendBurst::new), Optional.empty());
     }
 
     /** Starts {@code count} shards, each with its own thread. */
@@ -45,8 +48,8 @@ private final Optional<Pulse> pulse;
         List<ShardThread> threads = shards.stream()
                 .map(shard -> new ShardThread(name, shard, clockMs, bursts, onFatal))
                 .toList();
-Optional<Pulse> pulse = count > 1 ? Optional.of(new Pulse(name, threads)) : Optional.empty();
-pulse.ifPresent(Pulse::start);
+        Optional<Pulse> pulse = count > 1 ? Optional.of(new Pulse(name, threads)) : Optional.empty();
+        pulse.ifPresent(Pulse::start);
         threads.forEach(ShardThread::start);
         return new Shards(shards, threads, bursts, pulse);
     }
@@ -98,7 +101,7 @@ pulse.ifPresent(Pulse::start);
     /** Lets each shard handle the messages sent so far, and ends the threads. */
     @Override
     public void close() {
-pulse.ifPresent(Pulse::stop);
+        pulse.ifPresent(Pulse::stop);
         threads.forEach(ShardThread::stop);
         for (ShardThread thread : threads) {
             if (!thread.awaitEnd(STOP_PATIENCE)) {

@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow.lane;
 
 import io.ottla.wire.message.FetchRequest;
 import java.util.function.IntPredicate;
+
 /**
  * Lets the fetches of an idle lane wait longer than {@code replica.fetch.wait.max.ms}. A record or a new partition still
  * ends the wait at once.
@@ -24,5 +25,8 @@ public record IdleWait(int waitMs, IntPredicate canBeHurried) {
     }
 
     /** A request that waits for more than one byte keeps its time, since producers may wait with it. */
-int waitMs(int leader, FetchRequest asked, long quietMs) { boolean isLonger = quietMs >= AFTER_MS && asked.minBytes() <= 1 && canBeHurried.test(leader);
-return isLonger ? Math.max(asked.maxWaitMs(), waitMs) : asked.maxWaitMs(); } }
+    int waitMs(int leader, FetchRequest asked, long quietMs) {
+        boolean isLonger = quietMs >= AFTER_MS && asked.minBytes() <= 1 && canBeHurried.test(leader);
+        return isLonger ? Math.max(asked.maxWaitMs(), waitMs) : asked.maxWaitMs();
+    }
+}

@@ -12,7 +12,8 @@ import java.util.function.IntFunction;
 
 /** All lanes of a broker. Each is made at its first use. Any thread may use this class. */
 public final class Lanes implements AutoCloseable {
-    private final LaneLimits limits; private final IdleWait idle;
+    private final LaneLimits limits;
+    private final IdleWait idle;
     private final IntFunction<PeerLoop> loops;
     private final Function<PeerLoop, LeaderCalls> connect;
     private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
@@ -30,8 +31,10 @@ public final class Lanes implements AutoCloseable {
      * @param loops takes the index of a lane
      * @param connect returns new connections
      */
-    public Lanes(LaneLimits limits, IdleWait idle, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
-        this.limits = limits; this.idle = idle;
+    public Lanes(
+            LaneLimits limits, IdleWait idle, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
+        this.limits = limits;
+        this.idle = idle;
         this.loops = loops;
         this.connect = connect;
     }
