@@ -38,9 +38,8 @@ public final class OttlaProcess extends BrokerProcess {
     @Override
     List<String> command() {
         List<String> command = new ArrayList<>();
-        if (Tier.hasCheapStarts()) {
-            // A broker that lives for seconds would spend most of its CPU time in the second compiler.
-            command.addAll(List.of("env", "OTTLA_OPTS=-XX:TieredStopAtLevel=1"));
+        if (!javaOptions().isEmpty()) {
+            command.addAll(List.of("env", "OTTLA_OPTS=" + String.join(" ", javaOptions())));
         }
         if (!settings().ottlaHeap().isEmpty()) {
             command.addAll(List.of("env", "OTTLA_HEAP=" + settings().ottlaHeap()));
@@ -52,5 +51,18 @@ public final class OttlaProcess extends BrokerProcess {
         command.addAll(
                 List.of("sh", home.resolve("bin/ottla").toString(), "start", "--config", propertiesFile.toString()));
         return command;
+    }
+
+    private List<String> javaOptions() {
+        List<String> options = new ArrayList<>();
+        if (Tier.hasCheapStarts()) {
+            // A broker that lives for seconds would spend most of its CPU time in the second compiler.
+            options.add("-XX:TieredStopAtLevel=1");
+        }
+        if ("2".equals(settings().properties().get("node.id"))) {
+            // Each cluster has a node with many shards and loops, whatever machine runs the test.
+            options.add("-XX:ActiveProcessorCount=16");
+        }
+        return options;
     }
 }
