@@ -22,6 +22,8 @@ MATRIX_MODULES = ("compat-tests/clients", "compat-tests/image", "compat-tests/ap
 OPTIONS = [
     "-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla",
     "-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100",
+    # A test that fails leaves the logs and the data of its brokers in the temporary folder.
+    "-Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS",
 ]
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 
