@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,8 +33,13 @@ final class DailyLoad {
     private static final String COPIES = "copies";
     private static final Duration ROUND = Duration.ofMillis(200);
     private static final int RECORDS_OF_PARTITION = 20;
+    private static final int CLIENTS = 4;
+
+    /** On a busy machine, the load goes on for up to this long, until each client has had records. */
+    private static final Duration OVERTIME = Duration.ofMinutes(3);
 
     private final ThreeNodes nodes;
+    private final Set<Round> served = ConcurrentHashMap.newKeySet();
     private long endNanos;
 
     private interface Round {
@@ -67,8 +74,11 @@ final class DailyLoad {
 
     private long repeat(Round round) throws InterruptedException {
         long count = 0;
-        while (System.nanoTime() - endNanos < 0) {
+        while (System.nanoTime() - endNanos < (served.size() < CLIENTS ? OVERTIME.toNanos() : 0)) {
             count += round.run();
+            if (count > 0) {
+                served.add(round);
+            }
             Thread.sleep(ROUND);
         }
         return count;
