@@ -121,6 +121,7 @@ def steps() -> list[Step]:
         *tests(),
         *(script(f"matrix/{part}", "compat-tests/run", "--part", part) for part in ("clients", "tools", "applications")),
         script("packages/chart", "compat-tests/chart/run"),
+        script("packages/kubelet", "compat-tests/chart/run", "--kubelet"),
         *sweeps(),
         soak(120),
     ]

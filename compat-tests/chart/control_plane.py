@@ -1,4 +1,4 @@
-"""Helm, and Kubernetes without machines: etcd, the API server and its controllers, on loopback."""
+"""Helm, and Kubernetes without machines: etcd, the API server and its controllers, in the tests' own network."""
 
 import atexit
 import functools
@@ -21,9 +21,15 @@ ROOT = Path(__file__).resolve().parents[2]
 CHART = ROOT / "package/chart"
 WORK = Path(os.environ["WORK"])
 KUBECONFIG = WORK / "kubeconfig"
-SERVER = "https://127.0.0.1:6443"
+CERTIFICATE = WORK / "server.crt"
 MACHINE = "10.77.0.1"
+SERVER = f"https://{MACHINE}:6443"
+SERVICES = "10.78.0.0/24"
+CONTROLLERS = "statefulset,job,serviceaccount,pvc-protection"
 DEADLINE_S = 300
+if os.environ.get("GUEST"):
+    CONTROLLERS += ",persistentvolume-binder,endpointslice,disruption"
+    DEADLINE_S = 1800
 
 
 class Refused(AssertionError):
@@ -42,12 +48,12 @@ def helm(*arguments: str | Path, values: Json) -> str:
                text=json.dumps(values, ensure_ascii=False))
 
 
-def wait_for(what: str, read: Callable[[], T]) -> T:
+def wait_for(what: str, read: Callable[[], T], pause_s: float = 0.2) -> T:
     """Calls read until it returns a true value, and returns that value."""
     end = time.monotonic() + DEADLINE_S
     while not (value := read()):
         assert time.monotonic() < end, f"not within {DEADLINE_S} s: {what}"
-        time.sleep(0.2)
+        time.sleep(pause_s)
     return value
 
 
@@ -57,9 +63,9 @@ class ControlPlane:
         run("ip", "-batch", "-", text=f"""link set lo up
             link add name pods up address 02:00:00:00:00:01 type bridge
             address add {MACHINE}/16 dev pods""")
-        key, certificate = WORK / "server.key", WORK / "server.crt"
+        key, certificate = CERTIFICATE.with_suffix(".key"), CERTIFICATE
         run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-            "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate)
+            "-addext", f"subjectAltName=IP:{MACHINE}", "-keyout", key, "-out", certificate)
         self.tls = ssl.create_default_context(cafile=certificate)
         self.token = secrets.token_hex()
         (WORK / "tokens").write_text(f"{self.token},test,test,system:masters\n")
@@ -71,23 +77,26 @@ class ControlPlane:
 
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.start("etcd", f"--data-dir={WORK}/etcd", "--unsafe-no-fsync")
-        self.start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", "--bind-address=127.0.0.1",
-                   f"--advertise-address={MACHINE}", "--service-cluster-ip-range=10.78.0.0/24",
+        self.start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--bind-address={MACHINE}",
+                   f"--advertise-address={MACHINE}", f"--service-cluster-ip-range={SERVICES}", "--kubelet-preferred-address-types=InternalIP",
                    f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", f"--token-auth-file={WORK}/tokens",
                    f"--service-account-issuer={SERVER}", f"--service-account-key-file={certificate}",
                    f"--service-account-signing-key-file={key}", "--watch-cache=false")
         wait_for("the API server answers", self.is_up)
         self.start("kube-controller-manager", f"--kubeconfig={KUBECONFIG}", "--leader-elect=false", "--secure-port=0",
-                   f"--flex-volume-plugin-dir={WORK}/flex", "--controllers=statefulset,job,serviceaccount,pvc-protection")
+                   f"--flex-volume-plugin-dir={WORK}/flex", f"--controllers={CONTROLLERS}")
 
     def start(self, *command: str) -> None:
         with open(WORK / f"{command[0]}.log", "w") as log:
             self.processes[command[0]] = subprocess.Popen(command, stdout=log, stderr=log)
         atexit.register(self.processes[command[0]].kill)
 
-    def is_up(self) -> bool:
+    def check_processes(self) -> None:
         for name, process in self.processes.items():
             assert process.poll() is None, (WORK / f"{name}.log").read_text()
+
+    def is_up(self) -> bool:
+        self.check_processes()
         try:
             return self.call("GET", "/api/v1/namespaces/default/services/kubernetes") is not None
         except (OSError, Refused):

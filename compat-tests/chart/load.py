@@ -4,7 +4,7 @@ import logging
 import re
 import threading
 
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Message, Producer, TopicPartition
 
 from control_plane import DEADLINE_S, Json
 
@@ -13,10 +13,12 @@ PARTITIONS = 6
 
 
 class Load(logging.Handler):
-    def __init__(self, client: Json) -> None:
+    def __init__(self, client: Json, pause_s: float = 0.02) -> None:
         super().__init__()
-        self.client = client
+        self.client, self.pause_s = client, pause_s
         self.sent = self.acknowledged = 0
+        # The number of a record, for each partition.
+        self.last_acknowledged = [-1] * PARTITIONS
         self.refusals: list[object] = []
         logger = logging.Logger("producer")
         logger.addHandler(self)
@@ -31,16 +33,17 @@ class Load(logging.Handler):
             self.refusals.append(record.getMessage())
 
     def write(self) -> None:
-        while not self.closing.wait(0.02):
+        while not self.closing.wait(self.pause_s):
             self.producer.produce(TOPIC, str(self.sent), partition=self.sent % PARTITIONS, on_delivery=self.delivered)
             self.sent += 1
             self.producer.poll(0)
 
-    def delivered(self, error: KafkaError | None, _: object) -> None:
+    def delivered(self, error: KafkaError | None, record: Message) -> None:
         if error:
             self.refusals.append(error)
         else:
             self.acknowledged += 1
+            self.last_acknowledged[record.partition()] = int(record.value())
 
     def stop(self) -> None:
         self.closing.set()
