@@ -3,6 +3,8 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
@@ -152,16 +154,33 @@ class SegmentListTest {
     }
 
     /** The ledger gets the damage only when all logs are open. */
-    @Test
-    void aLostFirstSegmentIsMissedAgainAfterAnInterruptedStart() throws IOException {
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aLostFirstSegmentIsMissedAgainAfterAnInterruptedStart(Evidence evidence) throws IOException {
         LogTestBed bed = withFourSegments(1);
         bed.disk = bed.simulatedDisk().afterKill();
         bed.disk.delete(bed.folder.resolve(OwnFiles.LIST));
         lose(0, bed);
-        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+        assertThat(damageOf(bed, evidence)).containsExactly(new OffsetRange(0, 1));
 
         bed.disk = bed.simulatedDisk().afterPowerLoss();
-        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+        assertThat(damageOf(bed, evidence)).containsExactly(new OffsetRange(0, 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST_SEGMENT", "STORED_START_AND_FIRST_SEGMENT"})
+    void aTieredLogInADoubtfulFolderMissesItsFirstSegmentWhereverAStartEnds(Evidence evidence) throws IOException {
+        boolean hasCrashed = true;
+        for (int step = 1; hasCrashed; step++) {
+            LogTestBed bed = withFourSegments(1).with("cleanup.policy", "delete").with("remote.storage.enable", "true");
+            bed.disk = bed.simulatedDisk().afterKill();
+            lose(0, bed);
+            bed.simulatedDisk().crashIn(bed.simulatedDisk().operations() + step);
+            hasCrashed = catchThrowableOfType(SimulatedCrash.class, () -> damageOf(bed, evidence)) != null;
+            bed.disk = bed.simulatedDisk().afterKill();
+
+            assertThat(damageOf(bed, evidence)).as("step %d", step).containsExactly(new OffsetRange(0, 1));
+        }
     }
 
     private static void cutAt(long offset, LogTestBed bed) {
@@ -225,6 +244,10 @@ class SegmentListTest {
     }
 
     private static List<OffsetRange> damageOf(LogTestBed bed) {
+        return damageOf(bed, Evidence.SEGMENT_LIST);
+    }
+
+    private static List<OffsetRange> damageOf(LogTestBed bed, Evidence evidence) {
         LogCheckpoint checkpoint = LogCheckpoint.NONE.withRecoveryPoint(4);
         RecoveryRequest request = new RecoveryRequest(
                 LogTestBed.PARTITION,
@@ -234,7 +257,7 @@ class SegmentListTest {
                 checkpoint,
                 false,
                 bed.nowMs);
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, false);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, evidence, false);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .health()
                 .damage();

@@ -23,6 +23,16 @@ public record ExpectedLog(
          * while a loss that passes for retention spreads to all replicas.
          */
         FIRST_SEGMENT,
-        NONE
+        /** Both. The stored start of a tiered log tells nothing of its first local segment. */
+        STORED_START_AND_FIRST_SEGMENT,
+        NONE;
+
+        boolean hasStoredStart() {
+            return this == STORED_START || this == STORED_START_AND_FIRST_SEGMENT;
+        }
+
+        boolean hasFirstSegment() {
+            return this != STORED_START && this != NONE;
+        }
     }
 }

@@ -41,7 +41,7 @@ record FolderFacts(
         }
         boolean isKept = expected.evidence() == Evidence.SEGMENT_LIST;
         var list = OwnFiles.takeList(disk, request.folder(), all, isKept);
-        boolean isMarkKept = isKept || expected.evidence() == Evidence.FIRST_SEGMENT;
+        boolean isMarkKept = expected.evidence().hasFirstSegment();
         long firstSegment = FirstSegmentMark.take(disk, request.folder(), all, isMarkKept);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);
         return new FolderFacts(

@@ -64,7 +64,7 @@ enum Loss {
         long listed = folder.list().sizes().keySet().stream().findFirst().orElse(first);
         // Index files show a loss even if the list is lost, too.
         long indexed = folder.files().vanished().stream().findFirst().orElse(first);
-        boolean isExact = folder.expected().evidence() == ExpectedLog.Evidence.STORED_START && !request.isTiered();
+        boolean isExact = folder.expected().evidence().hasStoredStart() && !request.isTiered();
         // Release 1.0.0 keeps the list, but leaves the mark behind. The stored start makes up for that, except in
         // a tiered log. There, a missing list means that local retention has left one segment.
         boolean needsMark = folder.list().sizes().isEmpty() && (!request.isTiered() || folder.hasUnusableList());

@@ -1,5 +1,6 @@
 package io.ottla.storage.log.state;
 
+import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.checkpoint.SealedText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
@@ -61,6 +62,9 @@ public final class OwnFiles {
      *     A log with one segment has these lines too. The last segment's checksum holds only after a clean stop
      */
     public record SegmentList(NavigableMap<Long, Integer> sizes, Map<Long, Integer> abortedChecksums) {
+        /** The listed size of a lost segment. No segment with a batch is that short. */
+        private static final int LOST_BYTES = 1;
+
         static SegmentList empty() {
             return new SegmentList(new TreeMap<>(), new TreeMap<>());
         }
@@ -90,10 +94,20 @@ public final class OwnFiles {
          * damage, the next start finds that segment too short.
          */
         public void storeLost(long baseOffset, Disk disk, Path folder) throws IOException {
-            if (sizes.getOrDefault(baseOffset, 0) > 0) {
+            if (sizes.getOrDefault(baseOffset, 0) == LOST_BYTES) {
                 return;
             }
-            sizes.put(baseOffset, 1);
+            sizes.put(baseOffset, LOST_BYTES);
+            store(disk, folder);
+        }
+
+        private void keepOnlyLost(List<String> names) {
+            abortedChecksums.clear();
+            sizes.values().removeIf(sizeBytes -> sizeBytes != LOST_BYTES);
+            sizes.keySet().removeIf(offset -> !names.contains(SegmentFileName.of(offset, SegmentFileName.Kind.LOG)));
+        }
+
+        private void store(Disk disk, Path folder) throws IOException {
             try {
                 AtomicFile.replace(disk, folder.resolve(LIST), SealedText.format(lines()));
             } catch (ShortageException shortage) {
@@ -129,20 +143,22 @@ public final class OwnFiles {
     /**
      * Reads the list in a folder with these files. The result is empty if the list is missing or damaged.
      *
-     * @param isKept false if another broker, such as Kafka, may have changed the log since. The list is then deleted
+     * @param isKept false if another broker, such as Kafka, may have changed the log since. The list then keeps
+     *     only the losses that an interrupted start has found
      */
     public static SegmentList takeList(Disk disk, Path folder, List<String> names, boolean isKept) throws IOException {
         SegmentList list = SegmentList.empty();
-        if (names.contains(LIST) && isKept) {
+        if (names.contains(LIST)) {
             for (List<String> words : AtomicFile.read(disk, folder.resolve(LIST))
                     .flatMap(SealedText::parse)
                     .orElse(List.of())) {
                 Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecksums : list.sizes;
                 values.put(Long.parseLong(words.get(0)), Integer.parseInt(words.get(1)));
             }
-        } else if (names.contains(LIST)) {
-            disk.delete(folder.resolve(LIST));
-            disk.forceDirectory(folder);
+            if (!isKept && !list.isEmpty()) {
+                list.keepOnlyLost(names);
+                list.store(disk, folder);
+            }
         }
         return list;
     }

@@ -7,7 +7,7 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import java.util.Optional;
 
 /** The way in which the broker's last registered run has left a data folder, as far as a start can tell. */
@@ -69,15 +69,12 @@ enum LastRun {
         return this == STOPPED || this == FOREIGN;
     }
 
-    ExpectedLog.Evidence evidenceFor(FoundPartition log) {
+    Evidence evidenceFor(FoundPartition log) {
+        boolean hasStart = log.dir().cleanShutdown() && log.hasStoredStart();
         return switch (this) {
-            case STOPPED, KILLED, CRASHED -> ExpectedLog.Evidence.SEGMENT_LIST;
-            case OFFLINE, UNKNOWN, OUTDATED -> storedStartOr(ExpectedLog.Evidence.FIRST_SEGMENT, log);
-            case FOREIGN -> storedStartOr(ExpectedLog.Evidence.NONE, log);
+            case STOPPED, KILLED, CRASHED -> Evidence.SEGMENT_LIST;
+            case OFFLINE, UNKNOWN, OUTDATED -> hasStart ? Evidence.STORED_START_AND_FIRST_SEGMENT : Evidence.FIRST_SEGMENT;
+            case FOREIGN -> hasStart ? Evidence.STORED_START : Evidence.NONE;
         };
-    }
-
-    private static ExpectedLog.Evidence storedStartOr(ExpectedLog.Evidence weaker, FoundPartition log) {
-        return log.dir().cleanShutdown() && log.hasStoredStart() ? ExpectedLog.Evidence.STORED_START : weaker;
     }
 }
