@@ -65,6 +65,27 @@ class AcceptedDamageTest {
         });
     }
 
+    /** The lost segment has one committed batch, and two that no follower has copied. */
+    @Test
+    @Seeded(3)
+    void theCommittedPartOfASegmentThatTheLastInSyncReplicaHasLostIsKept(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(4);
+                List.of(2, 3).forEach(node -> partition.cluster.host(node).kill());
+                partition.fill(BATCHES - 4);
+                partition.cluster.host(1).kill();
+                partition.lose(1, 1);
+                partition.cluster.hosts().forEach(SimulatedHost::start);
+                ALL.forEach(partition::start);
+                partition.cluster.run(20_000);
+                assertThat(partition.state().isr().toList()).containsExactly(1);
+
+                giveUp(partition, List.of(4L, 5L));
+            }
+        });
+    }
+
     private static Optional<IOException> failToReadThirdSegment(SimulatedDisk.Operation operation, Path path) {
         boolean fails = operation == SimulatedDisk.Operation.READ
                 && path.toString().contains(KeyedWriter.TOPIC)

@@ -125,7 +125,7 @@ final class CommittedRecords {
     /** A leader cannot know that the records in such a hole were never committed, so it waits for an operator. */
     private boolean hasLostUncommittedForGood(Partition leader) {
         return leader.log().health().damage().stream()
-                .anyMatch(hole -> hole.fromOffset() >= end && !isOnSomeReplica(hole.fromOffset()));
+                .anyMatch(hole -> hole.toOffset() > end && !isOnSomeReplica(Math.max(end, hole.fromOffset())));
     }
 
     private boolean isOnSomeReplica(long offset) {
