@@ -333,8 +333,8 @@ public final class NetworkServer implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ConnectionSetup(listener));
-        if (sockets.sendBufferBytes() > 0) {
-            bootstrap.childOption(ChannelOption.SO_SNDBUF, sockets.sendBufferBytes());
+        if (sockets.sendBufferBytesAt(listener) > 0) {
+            bootstrap.childOption(ChannelOption.SO_SNDBUF, sockets.sendBufferBytesAt(listener));
         }
         if (sockets.receiveBufferBytes() > 0) {
             // Set on the listening socket too, since a window of more than 64 KiB is negotiated while connecting.

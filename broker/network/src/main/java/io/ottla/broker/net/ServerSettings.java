@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public record ServerSettings(
         int ioThreads, Sockets sockets, Connections connections, Requests requests, int ioThreadsMin) {
-    private static final int STOCK_RECEIVE_BUFFER_BYTES = 102_400;
+    private static final int STOCK_BUFFER_BYTES = 102_400;
     private static final int STOCK_THREADS = 3;
 
     /** Settings with a fixed number of I/O loops. */
@@ -49,7 +49,7 @@ public record ServerSettings(
      */
     private static int receiveBufferBytes(ConfigValues values) {
         int bytes = values.intValue("socket.receive.buffer.bytes");
-        return bytes == STOCK_RECEIVE_BUFFER_BYTES ? Sockets.LEFT_TO_SYSTEM : bytes;
+        return bytes == STOCK_BUFFER_BYTES ? Sockets.LEFT_TO_SYSTEM : bytes;
     }
 
     /**
@@ -60,6 +60,14 @@ public record ServerSettings(
      */
     public record Sockets(int sendBufferBytes, int receiveBufferBytes, int backlog) {
         public static final int LEFT_TO_SYSTEM = -1;
+
+        /**
+         * Kafka's default would let a follower copy only that much in each round trip. Clients keep it, since each slow
+         * one could hold megabytes of the kernel's memory.
+         */
+        int sendBufferBytesAt(ListenAddress listener) {
+            return listener.isForBrokers() && sendBufferBytes == STOCK_BUFFER_BYTES ? LEFT_TO_SYSTEM : sendBufferBytes;
+        }
     }
 
     /**

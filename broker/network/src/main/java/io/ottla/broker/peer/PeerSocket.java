@@ -38,6 +38,10 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     private static final RecvByteBufAllocator READ_SIZES =
             new AdaptiveRecvByteBufAllocator(64, 2 << 10, 512 << 10).maxMessagesPerRead(16);
 
+    /** TLS needs each read twice in memory. Larger ones would make the pool allocate and free a chunk again and again. */
+    private static final RecvByteBufAllocator ENCRYPTED_READ_SIZES =
+            new AdaptiveRecvByteBufAllocator(64, 2 << 10, 128 << 10).maxMessagesPerRead(64);
+
     private final SocketLoop loop;
     private final Events events;
     private final Optional<TlsEndpoint> tls;
@@ -250,7 +254,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        context.channel().config().setRecvByteBufAllocator(READ_SIZES);
+        context.channel().config().setRecvByteBufAllocator(tls.isEmpty() ? READ_SIZES : ENCRYPTED_READ_SIZES);
         if (tls.isEmpty()) {
             connected();
         }
