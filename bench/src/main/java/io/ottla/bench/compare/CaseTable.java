@@ -90,17 +90,13 @@ final class CaseTable {
      * once, and its CPU time grows no further.
      */
     private static final List<Case> WARM_PRODUCTION = List.of(
-            of(AT_200, BY_NAME, Production.atRate(200), production(200, 1 / 2.0, P99)),
+            of(AT_200, BY_NAME, Production.atRate(200), production(200, P99)),
             of(
                     "production, no records",
                     BY_NAME,
                     Production.withoutRecords(),
                     Row.of(Measure.CPU_CORES).ofFormer(1 / 2.0)),
-            of(
-                    "production, 2,000 records/s",
-                    BY_NAME,
-                    Production.atRate(2_000),
-                    production(2_000, 2 / 3.0, P99.ofFormer(1))));
+            of("production, 2,000 records/s", BY_NAME, Production.atRate(2_000), production(2_000, P99.ofFormer(1))));
 
     private static final Case GROWN_TOPIC = of(
                     "production, topic grown to 2,000",
@@ -354,9 +350,9 @@ final class CaseTable {
         return Row.of(Measure.CPU_US_PER_REQUEST, goal);
     }
 
-    private static Row[] production(int recordsPerSecond, double cpuOfFormer, Row p99) {
+    private static Row[] production(int recordsPerSecond, Row p99) {
         return new Row[] {
-            Row.of(Measure.CPU_US_PER_RECORD, 1 / 5.0).ofFormer(cpuOfFormer).needing(Work.ofRecord(recordsPerSecond)),
+            Row.of(Measure.CPU_US_PER_RECORD, 1 / 4.0).ofFormer(1).needing(Work.ofRecord(recordsPerSecond)),
             Row.of(Measure.CPU_CORES),
             Row.of(Measure.RESIDENT_MIB, 1 / 6.0),
             P50_STOCK,

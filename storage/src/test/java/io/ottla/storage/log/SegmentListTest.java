@@ -2,13 +2,13 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.OwnFiles;
@@ -172,7 +172,8 @@ class SegmentListTest {
     void aTieredLogInADoubtfulFolderMissesItsFirstSegmentWhereverAStartEnds(Evidence evidence) throws IOException {
         boolean hasCrashed = true;
         for (int step = 1; hasCrashed; step++) {
-            LogTestBed bed = withFourSegments(1).with("cleanup.policy", "delete").with("remote.storage.enable", "true");
+            LogTestBed bed =
+                    withFourSegments(1).with("cleanup.policy", "delete").with("remote.storage.enable", "true");
             bed.disk = bed.simulatedDisk().afterKill();
             lose(0, bed);
             bed.simulatedDisk().crashIn(bed.simulatedDisk().operations() + step);

@@ -1,6 +1,5 @@
 package io.ottla.storage.log.state;
 
-import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.checkpoint.SealedText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
@@ -11,6 +10,7 @@ import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

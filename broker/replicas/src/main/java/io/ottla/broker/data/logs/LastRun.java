@@ -73,7 +73,8 @@ enum LastRun {
         boolean hasStart = log.dir().cleanShutdown() && log.hasStoredStart();
         return switch (this) {
             case STOPPED, KILLED, CRASHED -> Evidence.SEGMENT_LIST;
-            case OFFLINE, UNKNOWN, OUTDATED -> hasStart ? Evidence.STORED_START_AND_FIRST_SEGMENT : Evidence.FIRST_SEGMENT;
+            case OFFLINE, UNKNOWN, OUTDATED ->
+                hasStart ? Evidence.STORED_START_AND_FIRST_SEGMENT : Evidence.FIRST_SEGMENT;
             case FOREIGN -> hasStart ? Evidence.STORED_START : Evidence.NONE;
         };
     }
