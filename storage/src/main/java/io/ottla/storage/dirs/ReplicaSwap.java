@@ -26,7 +26,8 @@ public record ReplicaSwap(Path current, Path deleted, Path future, Path live) {
     /**
      * Runs both steps.
      *
-     * @throws StorageFailure when the disk refuses; the renames are undone as far as possible
+     * @throws StorageFailure when the disk refuses; the renames are undone as far as possible. It is a {@code
+     *     Shortage}, after which the log stays in use, only if both folders have their old names
      */
     public void run(Disk disk) {
         try {
@@ -35,8 +36,25 @@ public record ReplicaSwap(Path current, Path deleted, Path future, Path live) {
         } catch (StorageFailure failure) {
             takeBack(disk, live, future, failure);
             takeBack(disk, deleted, current, failure);
-            throw failure;
+            throw isUndone(disk, failure) ? failure : lasting(failure);
         }
+    }
+
+    private boolean isUndone(Disk disk, StorageFailure failure) {
+        try {
+            return disk.exists(current) && !disk.exists(live);
+        } catch (IOException unknown) {
+            failure.addSuppressed(unknown);
+            return false;
+        }
+    }
+
+    /** The next start may take the copy for the log, so further appends to the old log would be lost. */
+    private StorageFailure lasting(StorageFailure failure) {
+        StorageFailure lasting = new StorageFailure(
+                failure.logDir(), "replacing " + current + " by its copy", (IOException) failure.getCause());
+        lasting.addSuppressed(failure);
+        return lasting;
     }
 
     /**
