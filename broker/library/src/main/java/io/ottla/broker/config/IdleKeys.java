@@ -12,11 +12,8 @@ import java.util.regex.Pattern;
  */
 record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
     /** The keys that a single listener can have, besides those for TLS and logins. */
-    private static final List<String> OF_LISTENER = List.of(
-            "max.connections",
-            "max.connection.creation.rate",
-            "num.network.threads",
-            "connection.failed.authentication.delay.ms");
+    private static final List<String> OF_LISTENER =
+            List.of("max.connections", "max.connection.creation.rate", "connection.failed.authentication.delay.ms");
 
     /** The variables of config providers, shells, Kubernetes, Windows and templates. */
     private static final String VARIABLE =

@@ -52,6 +52,7 @@ class IdleKeysTest {
         LOGIN + "a ~storage.aws.credentials.provider.class=a.B, provider.class, aws.access.key.id",
         "ottla.console.writes=none, ottla.console.writes, ottla.console.listener",
         "listener.name.plaintext.message.max.bytes=1, plaintext.message.max.bytes, single listener",
+        "listener.name.plaintext.num.network.threads=6, plaintext.num.network.threads, single listener",
         "listener.name.other.max.connections=1, other.max.connections, no listener",
         BUCKET + "~storage.s3.sse.kms.key=a, sse.kms.key, unknown key rsm"
     })
