@@ -104,12 +104,10 @@ public final class Compare implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (quick && all) {
-            throw new IllegalArgumentException("give either --quick or --all, not both");
-        }
-        if (manual && (quick || all || !caseNames.isEmpty())) {
-            throw new IllegalArgumentException("--manual has its own cases; leave out --quick, --all and --case");
-        }
+        require(!(quick && all), "give either --quick or --all, not both");
+        require(
+                !(manual && (quick || all || !caseNames.isEmpty())),
+                "--manual has its own cases; leave out --quick, --all and --case");
         require(cores.stream().allMatch(count -> count > 0), "--cores needs positive numbers");
         List<Family> families = manual ? CaseTable.MANUAL : Selection.of(CaseTable.FAMILIES, quick, caseNames);
         if (list) {
