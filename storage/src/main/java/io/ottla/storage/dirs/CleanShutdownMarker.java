@@ -2,6 +2,7 @@ package io.ottla.storage.dirs;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.OptionalLong;
  * @param brokerEpoch the epoch; empty when the file has none
  */
 public record CleanShutdownMarker(OptionalLong brokerEpoch) {
-    public static final String FILE_NAME = ".kafka_cleanshutdown";
+    public static final String FILE_NAME = JournalFolder.BARRIER;
 
     static void write(Disk disk, Path logDir, long brokerEpoch) throws IOException {
         JsonObject json = new JsonObject().put("version", 0).put("brokerEpoch", brokerEpoch);
@@ -26,6 +27,10 @@ public record CleanShutdownMarker(OptionalLong brokerEpoch) {
     }
 
     static Optional<CleanShutdownMarker> read(Disk disk, Path logDir) throws IOException {
+        if (disk.stat(logDir.resolve(FILE_NAME)).kind() == Disk.Kind.FOLDER) {
+            // This is the barrier of a journal.
+            return Optional.empty();
+        }
         Optional<ByteBuffer> content = AtomicFile.read(disk, logDir.resolve(FILE_NAME));
         return content.map(bytes -> new CleanShutdownMarker(
                 brokerEpochIn(StandardCharsets.UTF_8.decode(bytes).toString())));

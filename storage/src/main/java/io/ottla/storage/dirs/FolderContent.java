@@ -3,6 +3,7 @@ package io.ottla.storage.dirs;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
+import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
@@ -35,7 +36,8 @@ record FolderContent(
         Map<OffsetCheckpoint, SortedMap<TopicPartition, Long>> offsets) {
     private static final Logger LOG = LoggerFactory.getLogger(FolderContent.class);
     /** Folders that lie beside partitions: Kafka's cache for remote storage, ours, and one of the file system. */
-    private static final Set<String> EXPECTED = Set.of("remote-log-index-cache", KafkaBarrier.NAME, "lost+found");
+    private static final Set<String> EXPECTED = Set.of(
+            "remote-log-index-cache", KafkaBarrier.NAME, JournalFolder.NAME, JournalFolder.BARRIER, "lost+found");
 
     private static final int LOGS_PER_TASK = 256;
 

@@ -6,6 +6,7 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.ReadOnlyDiskException;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.journal.JournalReplay;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -308,10 +309,11 @@ public final class FoundFolders implements AutoCloseable {
         return dirs;
     }
 
-    /** Formats a folder, if it is empty, and removes the marker of the last stop. */
+    /** Formats a folder, if it is empty, applies its journal, and removes the marker of the last stop. */
     private Optional<LogDir> take(Path path) {
         Optional<MetaProperties> found = folders.get(path);
         try {
+            JournalReplay.apply(disk, path);
             if (found.isEmpty()) {
                 // Removes the marker before the folder gets its properties. If a kill left both, the next start would
                 // conclude from the marker that the metadata log was lost.

@@ -54,6 +54,7 @@ public final class LogDirs implements AutoCloseable {
     private final FutureReplicas futures;
     private final FolderChoice choice;
     private final LogCreation creation;
+    private final Journals journals;
     private final boolean ignoreCase;
 
     LogDirs(
@@ -68,6 +69,7 @@ public final class LogDirs implements AutoCloseable {
         this.configured = List.copyOf(request.paths());
         this.metadataDir = metadataDir;
         this.reserve = request.reserve();
+        this.journals = new Journals(disk, reserve);
         this.ids = request.ids();
         this.removal = new FolderRemoval(disk, online);
         this.creation = new LogCreation(disk, removal, ids);
@@ -110,6 +112,10 @@ public final class LogDirs implements AutoCloseable {
     /** The disk with the folders. Any thread may call this. */
     public Disk disk() {
         return disk;
+    }
+
+    public Journals journals() {
+        return journals;
     }
 
     /** A new id, which makes the name of a folder unique. */
@@ -395,7 +401,7 @@ public final class LogDirs implements AutoCloseable {
                 if (disorderly.contains(dir)) {
                     LOG.warn(
                             "{} is not marked as cleanly stopped: some of its logs could not be opened or closed", dir);
-                } else {
+                } else if (journals.delete(dir)) {
                     CleanShutdownMarker.write(disk, dir.path(), brokerEpoch);
                 }
             } catch (IOException refused) {
@@ -410,6 +416,7 @@ public final class LogDirs implements AutoCloseable {
     /** Releases the locks of the folders. */
     @Override
     public void close() {
+        journals.close();
         FoundFolders.release(locks);
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.checkpoint.CheckpointText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.journal.JournalReplay;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.io.Uuid;
@@ -55,9 +56,19 @@ public final class StoppedFolder implements AutoCloseable {
         }
     }
 
-    /** Empty if a node uses the folder. */
+    /** Empty if a node uses the folder. Applies its journal, which could otherwise undo a change of a log. */
     public static Optional<StoppedFolder> lock(Disk disk, Path path) throws IOException {
-        return disk.lock(path.resolve(FoundFolders.LOCK)).map(lock -> new StoppedFolder(disk, path, lock));
+        Optional<StoppedFolder> folder =
+                disk.lock(path.resolve(FoundFolders.LOCK)).map(lock -> new StoppedFolder(disk, path, lock));
+        try {
+            if (folder.isPresent()) {
+                JournalReplay.apply(disk, path);
+            }
+            return folder;
+        } catch (IOException refused) {
+            folder.get().close();
+            throw refused;
+        }
     }
 
     /** Makes the next start count a kill as a power failure, since the folder may lack records of that run. */

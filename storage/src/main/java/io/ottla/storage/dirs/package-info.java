@@ -27,6 +27,8 @@
  *   scrub-checkpoint    ScrubPosition   as the scrubber advances         yes     a new round begins
  *   metadata-spare      DiskWithSpare   after syncs of the metadata log  yes     it grows again
  *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start
+ *   ottla-journal/      Journal         when two logs await flushes      yes     the marked logs are unsure
+ *   &lt;log&gt;/journaled-*   JournaledEnd    before a segment's first entry   yes     its entries are not applied
  *   &lt;log&gt;/segment-list  OwnFiles        after the segments have changed  no      a loss may pass for compaction
  *   &lt;log&gt;/first-seg*    OwnFiles        at the first roll, with the list no      only the list names that segment
  *   &lt;log&gt;/log-start-*   OwnFiles        after the start has moved        no      the checkpoint tells the start

@@ -6,6 +6,7 @@ import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.compact.CompactionTask;
 import io.ottla.storage.log.environment.LogEnvironment;
@@ -58,6 +59,7 @@ public final class LogTestBed {
     public PartitionLog log;
     public long nowMs = 1_000_000;
     public final AtomicLong latestExpiryMs = new AtomicLong(Long.MAX_VALUE);
+    Optional<Journal> journal = Optional.empty();
     OptionalLong cleanedOffset = OptionalLong.empty();
 
     LogTestBed(Disk disk, Path logDir) {
@@ -122,6 +124,7 @@ public final class LogTestBed {
     LogTestBed own(RecoveredLog found, int maxOpen) {
         files = new FilePool(disk, maxOpen);
         var environment = new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget);
+        environment.useJournals(logDir -> journal);
         environment.expireBy(latestExpiryMs::get);
         log = new PartitionLog(found, config(), environment);
         return this;

@@ -50,7 +50,11 @@ final class OttlaKeys {
     /** How many threads can work on partitions at the same time. */
     static final String SHARDS = "ottla.shards";
 
+    /** The largest size of each data folder's journal; 0 for none. */
+    static final String JOURNAL_MAX_BYTES = "ottla.journal.max.bytes";
+
     private static final Set<String> ALL = Set.of(
+            JOURNAL_MAX_BYTES,
             SHARDS,
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
@@ -78,6 +82,9 @@ final class OttlaKeys {
     private static final int DEFAULT_SHARDS_MAX = 16;
 
     private static final int SHARDS_MAX = 256;
+
+    private static final long JOURNAL_BYTES_MIN = 1 << 20;
+    private static final long DEFAULT_JOURNAL_BYTES = 1 << 30;
 
     private OttlaKeys() {}
 
@@ -134,6 +141,15 @@ final class OttlaKeys {
             throw SettingsException.wrong(SHARDS, given.get(SHARDS), allowed);
         }
         return (int) shards;
+    }
+
+    static long journalBytesMax(Map<String, String> given) {
+        String allowed = "a whole number of bytes, at least " + JOURNAL_BYTES_MIN + ", or 0 for no journal";
+        long bytes = number(given, JOURNAL_MAX_BYTES, allowed).orElse(DEFAULT_JOURNAL_BYTES);
+        if (bytes > 0 && bytes < JOURNAL_BYTES_MIN) {
+            throw SettingsException.wrong(JOURNAL_MAX_BYTES, given.get(JOURNAL_MAX_BYTES), allowed);
+        }
+        return bytes;
     }
 
     static long foundingMs(Map<String, String> given) {

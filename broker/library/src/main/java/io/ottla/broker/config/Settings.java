@@ -110,6 +110,11 @@ public record Settings(
         return OttlaKeys.scrubIntervalMs(configs.given());
     }
 
+    /** The largest size of each data folder's journal; 0 for none. */
+    public long journalBytesMax() {
+        return OttlaKeys.journalBytesMax(configs.given());
+    }
+
     /** The heap that groups, producers, topics and all other state of clients may take together. */
     public long stateBytesMax() {
         return OttlaKeys.stateBytesMax(configs.given());

@@ -182,6 +182,7 @@ final class SettingsReader {
         HostNames.further(given);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);
+        OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);

@@ -58,6 +58,10 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         StorageSettings storage = node.settings().storage();
         RunningDiskThreads threads = node.threads().startDiskThreads(storage);
         keeper = threads.keeper();
+        dirs.journals()
+                .allow(
+                        node.settings().journalBytesMax(),
+                        dir -> task -> threads.writers(dir).submit(task, failure -> {}));
         LogEnvironments environments = new LogEnvironments(
                 dirs,
                 node.random(),

@@ -253,6 +253,7 @@ public final class LogCompactor {
         int first = log.segments.floor(cleaned.baseOffset());
         List<LogSegment> old = List.copyOf(
                 log.segments.all().subList(first, first + group.replaced().size()));
+        flusher.leaveJournal(old.getLast().baseOffset());
         log.ownFiles.beforeSwap(old, cleaned);
         rename(cleaned, Stage.CLEANED, Stage.SWAP);
         List<Path> deleted = new ArrayList<>();

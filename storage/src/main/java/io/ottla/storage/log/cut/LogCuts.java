@@ -161,6 +161,7 @@ public final class LogCuts {
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
         guard.run("truncating", () -> {
+            cutter.truncation.leaveJournal();
             cutter.truncation.dropEmptyEnd(nowMs);
             if (!task.pieces().isEmpty()) {
                 CutTask.Piece first = task.pieces().getFirst();

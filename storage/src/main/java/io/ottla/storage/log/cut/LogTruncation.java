@@ -58,6 +58,7 @@ public final class LogTruncation implements LogGuard.Undo {
             restartAt(Math.min(offset, log.logStartOffset()), nowMs);
             return;
         }
+        leaveJournal();
         log.noteChanged();
         List<LogSegment> later = log.segments.removeFrom(log.segments.floor(offset) + 1);
         // The last segment goes first, so that a kill at any moment leaves no gap in the log.
@@ -80,6 +81,11 @@ public final class LogTruncation implements LogGuard.Undo {
             log.ownFiles.forgetGapSource();
         }
         log.producers.highWatermarkAdvanced(log.highWatermark());
+    }
+
+    /** Comes before each removal of records from the log's end. */
+    void leaveJournal() throws IOException {
+        flusher.leaveJournal(Long.MAX_VALUE);
     }
 
     /** Removes the last segment if the log ends where it begins. A crash in a cut would leave a gap before it. */
@@ -150,6 +156,7 @@ public final class LogTruncation implements LogGuard.Undo {
     }
 
     private void removeAll(long logStartOffset, long nowMs) throws IOException {
+        leaveJournal();
         log.noteChanged();
         delete(log.segments.removeFrom(0).reversed(), nowMs);
         // The mark of an empty log is for the batch that comes next.

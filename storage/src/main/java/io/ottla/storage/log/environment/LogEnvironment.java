@@ -2,11 +2,14 @@ package io.ottla.storage.log.environment;
 
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.segment.FilePool;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -24,6 +27,7 @@ public final class LogEnvironment {
     /** The space of the data folders. Each gauge is created when a log first needs it. */
     private final Map<Path, SpaceGauge> gauges = new HashMap<>();
 
+    private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
 
@@ -82,6 +86,15 @@ public final class LogEnvironment {
     /** The time by which records and files are old enough to go. */
     public long expiryMs(long nowMs) {
         return Math.min(nowMs, latestExpiryMs.getAsLong());
+    }
+
+    /** @param given finds the journal of a data folder by its absolute path */
+    public void useJournals(Function<Path, Optional<Journal>> given) {
+        journals = given;
+    }
+
+    public Optional<Journal> journalOf(Path logDir) {
+        return journals.apply(logDir);
     }
 
     public AppendMemory appends() {

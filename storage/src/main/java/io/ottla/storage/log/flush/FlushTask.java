@@ -6,6 +6,8 @@ import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.journal.Journal;
+import io.ottla.storage.journal.JournalEntry;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.PinnedFile;
@@ -18,6 +20,8 @@ import java.util.Optional;
 /**
  * Forces a log to disk up to an offset. The log's owner creates the task, any thread may {@link #run} it, and the owner
  * then calls {@link LogFlushes#complete}. A log has only one flush at a time.
+ *
+ * <p>A flush of nothing but new records {@linkplain #fitsJournal may go to the journal} instead of being run.
  */
 public final class FlushTask {
     /**
@@ -34,7 +38,11 @@ public final class FlushTask {
             boolean changed,
             boolean folderToo,
             Optional<List<EpochEntry>> epochs,
-            List<Path> smallFiles) {}
+            List<Path> smallFiles) {
+        boolean isEmpty() {
+            return !changed && !folderToo && epochs.isEmpty() && smallFiles.isEmpty();
+        }
+    }
 
     private final Disk disk;
     private final Names names;
@@ -43,6 +51,10 @@ public final class FlushTask {
     /** The number of truncations before this flush. If the log is truncated later, the flush does not count. */
     private final long generation;
 
+    private Optional<JournaledEnd.Change> marks = Optional.empty();
+    private Optional<JournalEntry> entry = Optional.empty();
+    private Journal journal;
+    private boolean lacksMark;
     private boolean done;
     private ShortageException postponed;
 
@@ -52,6 +64,41 @@ public final class FlushTask {
         this.files = List.copyOf(files);
         this.upToOffset = upToOffset;
         this.generation = generation;
+    }
+
+    /** Lets the flush keep the log's marks up to date, or use them. */
+    void join(JournaledEnd end, boolean isAwaited) {
+        journal = end.journal();
+        marks = end.begin(isAwaited);
+        if (names.isEmpty() && files.size() == 1) {
+            entry = end.entryOf(files.getFirst().file());
+        }
+    }
+
+    /** Tells the log's end what has become of its marks. */
+    void reportTo(JournaledEnd end) {
+        if (done) {
+            end.complete(marks, !lacksMark);
+        }
+    }
+
+    /** True if the caller may submit the {@link #entry} to the {@link #journal}, and then call {@link #endInJournal}. */
+    public boolean fitsJournal() {
+        return entry.isPresent();
+    }
+
+    public Journal journal() {
+        return journal;
+    }
+
+    public JournalEntry entry() {
+        return entry.orElseThrow();
+    }
+
+    /** Takes the place of {@link #run}, once the journal has answered. */
+    public void endInJournal(boolean isDurable) {
+        done = isDurable;
+        files.forEach(PinnedFile::unpin);
     }
 
     /** Records below this offset are on disk once this has run. */
@@ -71,9 +118,10 @@ public final class FlushTask {
             for (Path file : names.smallFiles()) {
                 force(file);
             }
+            lacksMark = marks.isPresent() && !marks.get().apply(disk);
             if (names.epochs().isPresent()) {
                 writeEpochs(names.epochs().get());
-            } else if (names.changed()) {
+            } else if (names.changed() || marks.isPresent()) {
                 disk.forceDirectory(names.folder());
             }
             if (names.folderToo()) {

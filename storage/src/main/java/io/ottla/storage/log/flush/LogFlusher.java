@@ -37,6 +37,9 @@ public final class LogFlusher {
     /** True if the file with the topic's id may not be on disk yet. */
     private boolean metadataUnflushed;
 
+    /** Null until the log uses its data folder's journal. */
+    private JournaledEnd journaled;
+
     public LogFlusher(LogState log, long recoveryPoint, long openedMs) {
         Invariant.check(
                 recoveryPoint <= log.logEndOffset(),
@@ -217,7 +220,35 @@ public final class LogFlusher {
         running = true;
         runningUpTo = upToOffset;
         runningDecidedOffset = decidedBefore(upToOffset);
-        return new FlushTask(log.environment.disk(), names, files, upToOffset, generation);
+        FlushTask task = new FlushTask(log.environment.disk(), names, files, upToOffset, generation);
+        offerJournal(
+                task,
+                growing != null
+                        && upToOffset == log.logEndOffset()
+                        && log.config().flushes().isAwaited());
+        return task;
+    }
+
+    private void offerJournal(FlushTask task, boolean isAwaited) {
+        if (journaled == null && isAwaited) {
+            log.environment
+                    .journalOf(log.logDir())
+                    .filter(journal -> journal.serves(log.partition))
+                    .ifPresent(journal -> journaled = new JournaledEnd(log, journal));
+        }
+        if (journaled != null) {
+            task.join(journaled, isAwaited);
+        }
+    }
+
+    /**
+     * Call this before a segment up to this base offset is cut or replaced. After a crash, the journal would otherwise
+     * write the old records over the new ones.
+     */
+    public void leaveJournal(long baseOffset) throws IOException {
+        if (journaled != null) {
+            journaled.leave(baseOffset);
+        }
     }
 
     private List<Path> takeUnflushedFiles() {
@@ -242,6 +273,9 @@ public final class LogFlusher {
     /** Ends a flush that has run. If it was postponed, the next flush repeats it. */
     public void complete(FlushTask task) {
         running = false;
+        if (journaled != null) {
+            task.reportTo(journaled);
+        }
         if (task.isPostponed()) {
             log.noteFlushPostponed(task.names().changed(), task.names().folderToo());
             if (task.names().epochs().isPresent()) {

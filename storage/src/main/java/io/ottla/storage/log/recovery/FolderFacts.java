@@ -2,6 +2,7 @@ package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.OffsetRange;
@@ -29,7 +30,8 @@ record FolderFacts(
         LeftoverFiles.Remains files,
         long markedStartOffset,
         long markedFirstSegment,
-        Optional<GapSource> gapSource) {
+        Optional<GapSource> gapSource,
+        List<JournalMark> unappliedMarks) {
     private static final ExpectedLog NOTHING = new ExpectedLog(LogCondition.SOUND, 0, 0, Evidence.NONE, false);
 
     /** Lists the folder, and clears it of {@link LeftoverFiles}. */
@@ -53,7 +55,8 @@ record FolderFacts(
                 files,
                 OwnFiles.markedStartIn(all),
                 firstSegment,
-                GapSource.in(all));
+                GapSource.in(all),
+                JournalMark.in(request.folder(), all));
     }
 
     /**

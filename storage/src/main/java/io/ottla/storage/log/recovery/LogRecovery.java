@@ -1,6 +1,7 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
@@ -130,6 +131,9 @@ public final class LogRecovery {
             epochs.settle(segments, firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
             Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
+            for (JournalMark mark : folder.unappliedMarks()) {
+                mark.remove(disk);
+            }
             return result(logEndOffset);
         } finally {
             segments.all().forEach(LogSegment::close);
@@ -148,6 +152,12 @@ public final class LogRecovery {
                 }
             }
             case GONE -> warnOf(row, "their segments are missing from {}");
+            case JOURNAL_GONE -> {
+                health.mark(health.trust().atMost(LogTrust.UNSURE));
+                LOG.warn(
+                        "{} may lack flushed records: the journal of its data folder was damaged or missing",
+                        request.folder());
+            }
             case END_GONE ->
                 LOG.warn(
                         "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",

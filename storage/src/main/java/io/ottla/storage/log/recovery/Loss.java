@@ -30,7 +30,9 @@ enum Loss {
     /** Warns that the segments with these offsets are gone. */
     GONE,
     /** Warns that the last segment lacks these offsets. */
-    END_GONE;
+    END_GONE,
+    /** Warns that flushed records may be missing, and lowers the log's trust to {@code LogTrust.UNSURE}. */
+    JOURNAL_GONE;
 
     /** A row, with the verdict for a log with other replicas and that for a single one. {@code to} is excluded. */
     record Case(String name, boolean holds, long from, long to, Loss replicated, Loss single) {
@@ -88,7 +90,11 @@ enum Loss {
         long start = Math.max(request.logStartOffset(), epochStart);
         // After a kill, retention may have deleted segments since the log's start was last stored.
         boolean isExact = request.cleanShutdown() && !epochs.isEmpty() && !request.isTiered();
+        boolean lacksJournal = !folder.unappliedMarks().isEmpty()
+                && !request.cleanShutdown()
+                && !folder.expected().keptAllWrites();
         return List.of(
+                new Case("the journal is damaged or missing", lacksJournal, JOURNAL_GONE, JOURNAL_GONE),
                 new Case("no segment is left", isEmpty, SHORT, NONE),
                 new Case("no flushed segment is left", isEmpty, start, request.recoveryPoint(), GONE, GONE),
                 new Case("the epochs begin earlier", isExact, start, first, GONE, GONE));

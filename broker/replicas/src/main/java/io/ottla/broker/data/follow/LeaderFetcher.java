@@ -58,6 +58,8 @@ final class LeaderFetcher {
     /** True while the timer of {@link #lookForFlush} runs. A request may be in flight meanwhile. */
     private boolean looksForFlush;
 
+    private boolean listensForFlush;
+
     LeaderFetcher(
             int leader,
             PartitionTable table,
@@ -210,10 +212,18 @@ final class LeaderFetcher {
                 && !table.writes().isSlow(one.partition());
     }
 
+    /** The timer serves where the wait ends without a flush, as when the disk proves slow. */
     private void lookForFlush(ShardTurn turn) {
+        if (!listensForFlush) {
+            listensForFlush = true;
+            table.afterNextFlush(() -> {
+                listensForFlush = false;
+                turn.atEndOfBurst(this::goOn);
+            });
+        }
         if (!looksForFlush) {
             looksForFlush = true;
-            turn.timers().at(turn.nowMs() + 1, nowMs -> {
+            turn.timers().at(turn.nowMs() + SLOW_DISK_PAUSE_MS, nowMs -> {
                 looksForFlush = false;
                 turn.atEndOfBurst(this::goOn);
             });

@@ -41,7 +41,9 @@ public final class LogEnvironments {
 
     /** An environment for all logs of a shard. */
     LogEnvironment ofShard() {
-        return create(openFilesOfShard);
+        LogEnvironment environment = create(openFilesOfShard);
+        environment.useJournals(dirs.journals()::of);
+        return environment;
     }
 
     /** An environment for the copy of a log that moves to another data folder. */

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class PartitionThreads implements RunningDiskThreads {
     private static final int FLUSH_THREADS = 4;
     private static final int READ_THREADS = 4;
-    /** For each slow data folder. */
+    /** For each data folder that is slow, or has a journal. */
     private static final int WRITE_THREADS = 8;
     /** Used only when the broker stops. With many threads, the file system can write many fsyncs together. */
     private static final int CLOSE_THREADS = 16;
@@ -127,8 +127,13 @@ public final class PartitionThreads implements RunningDiskThreads {
     @Override
     public DiskWork writers(Path dir) {
         return on(writers.computeIfAbsent(dir, any -> {
-            ThreadPoolExecutor threads = scheduled(WRITE_THREADS, "ottla-writer");
-            threads.setKeepAliveTime(THREAD_IDLE_S, TimeUnit.SECONDS);
+            ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                    WRITE_THREADS,
+                    WRITE_THREADS,
+                    THREAD_IDLE_S,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    named("ottla-writer"));
             threads.allowCoreThreadTimeOut(true);
             return threads;
         }));

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** Disk threads that {@link PartitionHost} ends, in the order of these methods. */
 public interface RunningDiskThreads extends DiskThreads {
-    /** Threads that append to the logs in a data folder while its disk is slow. They end with the flushes. */
+    /** Threads that write a data folder's journal, and its logs while its disk is slow. They end with the flushes. */
     DiskWork writers(Path dir);
 
     /** Waits for running recoveries. No new ones may be submitted. */

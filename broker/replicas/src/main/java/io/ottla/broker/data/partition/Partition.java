@@ -383,7 +383,7 @@ public final class Partition {
 
     /** True if the topic's {@code flush.messages} makes acknowledgements wait for an fsync. */
     boolean flushesBeforeAcks() {
-        return settings.log().flushes().messages() < Long.MAX_VALUE;
+        return settings.log().flushes().isAwaited();
     }
 
     /**

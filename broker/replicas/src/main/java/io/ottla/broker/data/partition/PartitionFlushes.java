@@ -3,10 +3,12 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.flush.FlushTask;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,14 @@ final class PartitionFlushes {
     /** The ends of the flushes that run. */
     private final Map<FlushTask, CompletableFuture<Void>> running = new HashMap<>();
 
+    private final List<Runnable> awaitingAnEnd = new ArrayList<>();
+
+    /** Null until a flush fits a journal. */
+    private JournaledFlushes journaled;
+
+    /** The running flushes that are in a journal. They need no thread, so they do not count for {@link #AT_A_TIME}. */
+    private int inJournals;
+
     private boolean stopped;
 
     PartitionFlushes(PartitionTable table, DiskWork threads) {
@@ -56,11 +66,22 @@ final class PartitionFlushes {
         if (!pausing.isEmpty() && pausing.contains(partition)) {
             return;
         }
-        if (stopped || (running.size() < AT_A_TIME && waiting.isEmpty())) {
+        if (stopped || (hasRoom() && waiting.isEmpty())) {
             begin(partition, turn);
         } else {
             waiting.add(partition);
         }
+    }
+
+    private boolean hasRoom() {
+        return running.size() - inJournals < AT_A_TIME
+                && (inJournals < AT_A_TIME
+                        || inJournals < table.environment().files().budget().filesMax() / 2);
+    }
+
+    /** Runs {@code task} once, when the next flush has ended. */
+    void afterNext(Runnable task) {
+        awaitingAnEnd.add(task);
     }
 
     /** True if the last flush of a partition met a shortage, and is tried again after a pause. */
@@ -78,11 +99,14 @@ final class PartitionFlushes {
     void stop() {
         stopped = true;
         waiting.clear();
+        if (journaled != null) {
+            journaled.submit();
+        }
     }
 
     private void begin(Partition partition, ShardTurn turn) {
         try {
-            partition.log().flushes().due(turn.nowMs()).ifPresent(task -> run(partition, task));
+            partition.log().flushes().due(turn.nowMs()).ifPresent(task -> run(partition, task, turn));
         } catch (Shortage shortage) {
             LOG.warn("Postponed the flush of {}: {}", partition, shortage.getMessage());
             tryLater(partition, turn);
@@ -97,7 +121,7 @@ final class PartitionFlushes {
         });
     }
 
-    private void run(Partition partition, FlushTask task) {
+    private void run(Partition partition, FlushTask task, ShardTurn turn) {
         if (stopped) {
             // The log can be closed only after this flush.
             task.run();
@@ -105,11 +129,19 @@ final class PartitionFlushes {
             return;
         }
         running.put(task, new CompletableFuture<>());
-        threads.submit(
-                task::run, outcome -> table.shard().sendEvenIfFull(turn -> ended(partition, task, outcome, turn)));
+        if (task.fitsJournal()) {
+            journaled = journaled == null ? new JournaledFlushes(table.shard(), this::ended) : journaled;
+            journaled.add(partition, task, turn);
+            inJournals++;
+        } else {
+            threads.submit(
+                    task::run,
+                    outcome -> table.shard().sendEvenIfFull(later -> ended(partition, task, outcome, later)));
+        }
     }
 
     private void ended(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn) {
+        inJournals -= task.fitsJournal() ? 1 : 0;
         running.remove(task).complete(null);
         if (failure.isPresent()) {
             table.failures().failed(partition, failure.get(), turn);
@@ -123,10 +155,13 @@ final class PartitionFlushes {
             }
         }
         beginWaiting(turn);
+        for (int count = awaitingAnEnd.size(); count > 0; count--) {
+            awaitingAnEnd.removeFirst().run();
+        }
     }
 
     private void beginWaiting(ShardTurn turn) {
-        while (running.size() < AT_A_TIME && !waiting.isEmpty()) {
+        while (hasRoom() && !waiting.isEmpty()) {
             Iterator<Partition> first = waiting.iterator();
             Partition partition = first.next();
             first.remove();

@@ -460,6 +460,11 @@ public final class PartitionTable {
         writes.afterRunning(() -> awaitedFlushes.afterRunning(task));
     }
 
+    /** Runs {@code task} once, when the next flush that acknowledgements wait for has ended. */
+    public void afterNextFlush(Runnable task) {
+        awaitedFlushes.afterNext(task);
+    }
+
     /** True if a full disk, for example, has postponed the flush of a partition. */
     public boolean isFlushPostponed(Partition partition) {
         return awaitedFlushes.isPostponed(partition) || flushes.isPostponed(partition);

@@ -46,6 +46,7 @@ class LossTableTest {
     private static final Path FOLDER = Path.of("/data/t-0").toAbsolutePath();
     private static final Map<String, Pattern> WARNINGS = Map.of(
             "copies", Pattern.compile("from offset (\\d+) to (\\d+): a segment in .* from another replica"),
+            "journal", Pattern.compile("(t)-(0) may lack flushed records"),
             "gone", Pattern.compile("from offset (\\d+) to (\\d+): their segments are missing"),
             "gap", Pattern.compile("has no records from offset (\\d+) to (\\d+)"),
             "ends", Pattern.compile("ends at offset (\\d+) but was flushed up to (\\d+)"));
@@ -86,6 +87,7 @@ class LossTableTest {
         end: by the recovery point   | committed 0, shorten 6                                | 0-7 SHORT ends 7-8                            | 0-7 SURE ends 7-8
         end: by the high watermark   | flushed 6, committed 8, shorten 6                     | 0-7 SHORT                                     | 0-7 SURE
         end: by the list             | flushed 6, lose 6                                     | 0-6 SHORT                                     | 0-6 SURE
+        end: by a lost journal       | flushed 6, shorten 6, create journaled-6-1f           | 0-7 UNSURE journal t-0                        | 0-7 SURE journal t-0
         end: without a sign          | flushed 6, shorten 6                                  | 0-7 SURE                                      | 0-7 SURE
         """)
     void aLossGetsItsVerdict(String name, String steps, String withOtherReplicas, String alone) throws IOException {
@@ -156,7 +158,7 @@ class LossTableTest {
                     disk.open(FOLDER.resolve("log-start-" + value), Disk.Mode.CREATE)
                             .close();
                 case "delete" -> disk.delete(FOLDER.resolve(value));
-                case "empty" -> AtomicFile.replace(disk, FOLDER.resolve(value), ByteBuffer.allocate(0));
+                case "empty", "create" -> AtomicFile.replace(disk, FOLDER.resolve(value), ByteBuffer.allocate(0));
                 case "lose" -> lose(value);
                 case "tear" -> cut(value, 1);
                 case "shorten" -> cut(value, batch().remaining());

@@ -96,6 +96,12 @@ final class ClusterChecks {
 
     /** Runs a fault that may destroy records on the host's disk. */
     void harm(SimulatedHost host, String what, Runnable fault) {
+        host.applyJournals();
+        countLosses(host, what, fault);
+    }
+
+    /** Like {@link #harm}, for a fault that takes care of the journals itself. */
+    void countLosses(SimulatedHost host, String what, Runnable fault) {
         cluster.log().trace("node " + host.id + " suffers " + what);
         checkKept();
         List<CommittedRecords> all = all();

@@ -18,6 +18,7 @@ final class DiskFaults {
     /** A batch's offset, length, leader epoch and magic. */
     private static final int BEFORE_CRC_BYTES = 17;
 
+    private static final int PAGE_BYTES = 4096;
     private static final int EPOCH_LOW_BYTE = 15;
 
     private final SimulatedCluster cluster;
@@ -35,6 +36,11 @@ final class DiskFaults {
     }
 
     void strike(SimulatedHost host) {
+        if (!host.journalFiles().isEmpty() && random.nextInt(4) == 0) {
+            damageJournal(host);
+            return;
+        }
+        host.applyJournals();
         switch (random.nextInt(8)) {
             case 0 -> empty(host);
             case 1 -> restore(host);
@@ -50,6 +56,25 @@ final class DiskFaults {
             }
             default -> flipBit(host);
         }
+    }
+
+    /** Cuts the power, and deletes a file of a journal or flips a bit near the start of one of its pages. */
+    void damageJournal(SimulatedHost host) {
+        cluster.log().expectFindings();
+        cluster.checks().all().forEach(records -> records.spoil(host));
+        withHoles.add(host);
+        host.losePower(files -> {
+            if (!host.journalFiles().isEmpty()) {
+                Path file = cluster.anyOf(host.journalFiles());
+                int pages = files.content(file).limit() / PAGE_BYTES;
+                cluster.log().trace("node " + host.id + " gets damage in " + file);
+                if (pages == 0 || random.nextInt(3) == 0) {
+                    files.delete(file);
+                } else {
+                    files.flipBit(file, (long) Byte.SIZE * PAGE_BYTES * random.nextInt(pages) + random.nextInt(800));
+                }
+            }
+        });
     }
 
     private void harm(SimulatedHost host, String what, Runnable fault) {

@@ -4,12 +4,15 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.sim.Platform;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.journal.JournalFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The computer of one node: its disk, its ports, and at times a process. */
 final class SimulatedHost {
@@ -33,6 +36,12 @@ final class SimulatedHost {
 
     /** The process that a power failure has ended. Its peers learn of that when the computer is back. */
     private Optional<SimulatedProcess> vanished = Optional.empty();
+
+    /**
+     * The disk as a power failure has left it, which the next start gets. The checks read only segments, so until then
+     * {@link #disk} is a copy whose journals are applied.
+     */
+    private Optional<SimulatedDisk> unapplied = Optional.empty();
 
     private String addedSettings = "";
     private boolean isGone;
@@ -98,6 +107,7 @@ final class SimulatedHost {
             cluster.log().trace("node " + id + " starts");
             vanished.ifPresent(SimulatedProcess::resetConnections);
             vanished = Optional.empty();
+            takeBackUnapplied();
             disk.setVolumeSize(VOLUME_BYTES);
             disk.inject(this::strike);
             disk.refuseFilesWhile(fileLimit::refusesFile);
@@ -144,14 +154,48 @@ final class SimulatedHost {
 
     /** Ends the process without a word to its peers. The disk keeps what was forced, and a random part of the rest. */
     void losePower() {
+        losePower(files -> {});
+    }
+
+    /** @param damage changes the files before the journals are applied */
+    void losePower(Consumer<StoredFiles> damage) {
         process.ifPresent(running -> {
             end(running);
             vanished = Optional.of(running);
         });
         brokerPort.fallSilent();
         quorumPort.fallSilent();
-        cluster.checks().harm(this, "a power failure", () -> disk = disk.afterPowerLoss());
+        cluster.checks().countLosses(this, "a power failure", () -> {
+            takeBackUnapplied();
+            SimulatedDisk left = disk.afterPowerLoss();
+            disk = left;
+            damage.accept(files());
+            if (!journalFiles().isEmpty()) {
+                disk = left.afterKill();
+                applyJournals();
+                unapplied = Optional.of(left);
+            }
+        });
         afterPowerFailure.run();
+    }
+
+    private void takeBackUnapplied() {
+        disk = unapplied.map(SimulatedDisk::afterKill).orElse(disk);
+        unapplied = Optional.empty();
+    }
+
+    List<Path> journalFiles() {
+        return cluster.plan().logDirs().stream()
+                .flatMap(dir -> files().in(dir.resolve(JournalFolder.NAME)).stream())
+                .toList();
+    }
+
+    /** Does the first step of a start, which would otherwise undo a fault in a segment. */
+    void applyJournals() {
+        if (process.isEmpty()) {
+            unapplied = Optional.empty();
+            cluster.plan().logDirs().forEach(files()::applyJournal);
+        }
     }
 
     void afterEachPowerFailure(Runnable step) {

@@ -5,6 +5,7 @@ import io.ottla.storage.dirs.StoppedFolder;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.journal.JournalReplay;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -104,6 +105,13 @@ record StoredFiles(SimulatedDisk disk) {
         unchecked(() -> {
             disk.flipBit(file, bit);
             return file;
+        });
+    }
+
+    void applyJournal(Path logDir) {
+        unchecked(() -> {
+            JournalReplay.apply(disk, logDir);
+            return logDir;
         });
     }
 

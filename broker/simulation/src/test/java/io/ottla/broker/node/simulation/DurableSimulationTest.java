@@ -1,0 +1,89 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * With {@code log.flush.interval.messages=1}, all committed records, offsets and transactions survive power failures of
+ * the whole cluster. The failures tear writes, and meet full disks, starts and one damaged journal.
+ */
+@Tag("full")
+class DurableSimulationTest {
+    private static final int PATIENCE_MS = 60_000;
+
+    @Test
+    @Seeded(100)
+    void powerFailuresOfAllNodesLoseNothingThatWasCommitted(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (SimulatedCluster cluster = clusterOf(seed, ClusterPlan.Trait.FLUSHES)) {
+                cluster.found();
+                for (int left = cluster.random().nextInt(1, 4); left > 0; left--) {
+                    write(cluster);
+                    assertThat(lostByPowerFailure(cluster, left == 1)).isZero();
+                }
+                new Healing(cluster).run();
+            }
+        });
+    }
+
+    @Test
+    void withoutTheSettingAPowerFailureLosesRecords() {
+        assertThat(LongStream.rangeClosed(1, 5).anyMatch(seed -> {
+                    try (SimulatedCluster cluster = clusterOf(seed)) {
+                        cluster.found();
+                        write(cluster);
+                        return lostByPowerFailure(cluster, false) > 0;
+                    }
+                }))
+                .isTrue();
+    }
+
+    private static SimulatedCluster clusterOf(long seed, ClusterPlan.Trait... given) {
+        RandomGenerator random = new SplittableRandom(seed);
+        Set<ClusterPlan.Trait> traits =
+                EnumSet.of(ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.SHORT_TOPIC, ClusterPlan.Trait.NO_CASE);
+        traits.removeIf(trait -> random.nextInt(3) > 0);
+        traits.addAll(EnumSet.of(ClusterPlan.Trait.COORDINATORS, given));
+        return new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 3, 2, traits), random);
+    }
+
+    private static void write(SimulatedCluster cluster) {
+        RandomGenerator random = cluster.random();
+        cluster.hosts().forEach(SimulatedHost::start);
+        if (random.nextInt(4) > 0) {
+            cluster.runUntil(
+                    "all clients succeed", PATIENCE_MS, cluster.clients().progress(SimulatedClient.class));
+        }
+        for (SimulatedHost host : cluster.hosts()) {
+            switch (random.nextInt(8)) {
+                case 0 -> host.disk().leaveRoomFor(random.nextInt(random.nextBoolean() ? 300 : 600_000));
+                case 1, 2 -> host.disk().crashIn(host.disk().operations() + 1 + random.nextInt(200));
+                default -> {}
+            }
+        }
+        cluster.run(random.nextInt(200));
+    }
+
+    /** The history forgets the records that no disk has any more. */
+    private static long lostByPowerFailure(SimulatedCluster cluster, boolean mayDamageJournal) {
+        long before = committed(cluster);
+        cluster.hosts().forEach(SimulatedHost::losePower);
+        if (mayDamageJournal && cluster.random().nextBoolean()) {
+            new DiskFaults(cluster).damageJournal(cluster.anyOf(cluster.hosts()));
+        }
+        return before - committed(cluster);
+    }
+
+    private static long committed(SimulatedCluster cluster) {
+        return cluster.checks().all().stream().mapToLong(CommittedRecords::end).sum();
+    }
+}

@@ -1,0 +1,56 @@
+package io.ottla.storage.journal;
+
+import io.ottla.storage.disk.ShortageException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Collection;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The segments with entries in a full file of the journal. They must be forced before that file is used again. A thread
+ * in the background does that, and the journal's writer joins in if it needs the file sooner.
+ */
+final class UnforcedSegments {
+    private final JournalFolder folder;
+    private final Queue<JournalMark> marks;
+    private volatile boolean hasDeletedLogs;
+    private volatile IOException failure;
+
+    UnforcedSegments(JournalFolder folder, Collection<JournalMark> marks) {
+        this.folder = folder;
+        this.marks = new ConcurrentLinkedQueue<>(marks);
+    }
+
+    /** Returns when all are on disk. After a shortage, the next call does the rest. */
+    void force() throws IOException {
+        for (JournalMark mark = marks.peek(); mark != null && failure == null; mark = marks.peek()) {
+            force(mark);
+            marks.remove(mark);
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        if (hasDeletedLogs) {
+            // They would come back without the journal's bytes.
+            folder.disk().forceDirectory(folder.logDir());
+        }
+    }
+
+    private void force(JournalMark mark) throws ShortageException {
+        try {
+            if (folder.disk().exists(mark.path())) {
+                mark.forceSegment(folder.disk());
+            } else {
+                // Or the log has forced the segment itself.
+                hasDeletedLogs = true;
+            }
+        } catch (NoSuchFileException deleted) {
+            hasDeletedLogs = true;
+        } catch (ShortageException passing) {
+            throw passing;
+        } catch (IOException refused) {
+            failure = refused;
+        }
+    }
+}

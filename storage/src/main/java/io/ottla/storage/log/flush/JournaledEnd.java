@@ -1,0 +1,116 @@
+package io.ottla.storage.log.flush;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.journal.Journal;
+import io.ottla.storage.journal.JournalEntry;
+import io.ottla.storage.journal.JournalMark;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.LogSegment;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of a log that relies on the journal. Belongs to the log's thread.
+ *
+ * <pre>
+ *   unmarked ──a flush of the whole log creates a mark──► marked: flushes may go to the journal
+ *   marked ──the first flush after a roll, a truncation or the close forces the segment──► unmarked
+ * </pre>
+ */
+final class JournaledEnd {
+    private static final int UNMARKED = -1;
+
+    private final LogState log;
+    private final Journal journal;
+
+    /** The marks whose files may exist. Only the last one can be in use. */
+    private final List<JournalMark> marks = new ArrayList<>(1);
+
+    /** The durable bytes of the marked segment. */
+    private int position = UNMARKED;
+
+    /** The position once the running flush is done. */
+    private int nextPosition;
+
+    /** The marks that a flush removes and creates, before it forces the log's folder. */
+    record Change(Journal journal, List<JournalMark> removed, Optional<JournalMark> created) {
+        /** Returns false if a shortage has prevented the new mark. The records are on disk all the same. */
+        boolean apply(Disk disk) throws IOException {
+            for (JournalMark mark : removed) {
+                mark.remove(disk);
+            }
+            try {
+                if (created.isPresent()) {
+                    journal.create();
+                    created.get().create(disk);
+                }
+                return true;
+            } catch (ShortageException passing) {
+                return false;
+            }
+        }
+    }
+
+    JournaledEnd(LogState log, Journal journal) {
+        this.log = log;
+        this.journal = journal;
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    /**
+     * Begins a flush. Empty if the marks stay as they are.
+     *
+     * @param isAwaited true if it has the whole log, and more such flushes will follow
+     */
+    Optional<Change> begin(boolean isAwaited) {
+        LogSegment active = log.segments.active();
+        boolean isWanted = isAwaited && active.sizeBytes() > 0;
+        nextPosition = isWanted ? active.sizeBytes() : UNMARKED;
+        if (isWanted ? position != UNMARKED && marks.getLast().baseOffset() == active.baseOffset() : marks.isEmpty()) {
+            return Optional.empty();
+        }
+        position = UNMARKED;
+        List<JournalMark> removed = List.copyOf(marks);
+        Optional<JournalMark> created = isWanted
+                ? Optional.of(new JournalMark(
+                        log.folder,
+                        active.baseOffset(),
+                        log.environment.random().nextLong()))
+                : Optional.empty();
+        created.ifPresent(marks::add);
+        return Optional.of(new Change(journal, removed, created));
+    }
+
+    /** The new bytes of the flush that has just begun, if the journal can take them. */
+    Optional<JournalEntry> entryOf(DiskFile segment) {
+        return position != UNMARKED && nextPosition - position <= JournalEntry.BYTES_MAX
+                ? Optional.of(new JournalEntry(marks.getLast(), segment, position, nextPosition - position))
+                : Optional.empty();
+    }
+
+    /** Ends a flush that is done. */
+    void complete(Optional<Change> change, boolean hasMark) {
+        change.ifPresent(applied -> marks.removeAll(applied.removed()));
+        position = hasMark ? nextPosition : UNMARKED;
+    }
+
+    /** Frees the segments up to this base offset from the journal, so that their bytes may change. */
+    void leave(long baseOffset) throws IOException {
+        if (marks.stream().anyMatch(mark -> mark.baseOffset() <= baseOffset)) {
+            position = UNMARKED;
+            nextPosition = UNMARKED;
+            // They stay in the list, since a running flush may still create the last one.
+            for (JournalMark mark : marks) {
+                mark.remove(log.environment.disk());
+            }
+            log.environment.disk().forceDirectory(log.folder);
+        }
+    }
+}
