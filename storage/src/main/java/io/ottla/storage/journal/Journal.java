@@ -1,11 +1,13 @@
 package io.ottla.storage.journal;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +73,27 @@ public final class Journal {
         }
     }
 
+    /**
+     * Does {@link JournalMark#remove} for an open log. After a failure, all marks stay: the kernel may have dropped
+     * a segment's bytes, and then reports success for its next fsync.
+     */
+    public void release(JournalMark mark) throws IOException {
+        if (!folder.disk().exists(mark.path())) {
+            return;
+        }
+        try {
+            mark.forceSegment(folder.disk());
+        } catch (ShortageException | NoSuchFileException | NoPermissionException notOpened) {
+            throw notOpened;
+        } catch (IOException refused) {
+            fail(refused);
+        }
+        if (failure.isPresent()) {
+            throw new IOException("the journal has failed: " + failure.get().getMessage(), failure.get());
+        }
+        folder.disk().delete(mark.path());
+    }
+
     /** @param done is called on another thread, with a failure or when the entries are durable */
     public void submit(List<JournalEntry> entries, Consumer<Optional<Throwable>> done) {
         requests.add(new Request(entries, done));
@@ -130,10 +153,12 @@ public final class Journal {
         }
     }
 
-    /** Whatever the cause, it concerns the whole data folder. */
-    private void fail(IOException refused) {
+    /** Keeps all entries for the next start. Whatever the cause, the returned failure concerns the whole data folder. */
+    public StorageFailure fail(IOException refused) {
         IOException cause = new IOException(RefusalReason.of(refused), refused);
-        failure = Optional.of(new StorageFailure(folder.logDir(), "flushing through the journal", cause));
+        StorageFailure lasting = new StorageFailure(folder.logDir(), "flushing through the journal", cause);
+        failure = Optional.of(lasting);
+        return lasting;
     }
 
     /**

@@ -42,8 +42,7 @@ final class JournalWriter {
     private long round;
     private long position;
 
-    JournalWriter(JournalFolder folder, long bytesMax, SpaceReserve reserve, Consumer<UnforcedSegments> onRoundEnded)
-            throws IOException {
+    JournalWriter(JournalFolder folder, long bytesMax, SpaceReserve reserve, Consumer<UnforcedSegments> onRoundEnded) {
         this.folder = folder;
         this.reserve = reserve;
         this.onRoundEnded = onRoundEnded;
@@ -52,8 +51,13 @@ final class JournalWriter {
         this.ofLastRound = new UnforcedSegments(folder, List.of());
     }
 
-    private Disk.Space space() throws IOException {
-        return folder.disk().space(folder.logDir());
+    private Disk.Space space() {
+        try {
+            return folder.disk().space(folder.logDir());
+        } catch (IOException unknown) {
+            // Logs also write while the free space is unknown.
+            return new Disk.Space(Long.MAX_VALUE, Long.MAX_VALUE);
+        }
     }
 
     /** The entry is durable after the next {@link #commit}. */

@@ -3,11 +3,16 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.journal.JournalReplay;
 import io.ottla.storage.log.flush.FlushTask;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +69,21 @@ final class JournalTestBed {
         }
         task.endInJournal(true);
         logs.log.flushes().complete(task);
+    }
+
+    /** A disk on which one method fails for one path. */
+    static Disk refusing(Disk disk, String methodName, Path path) {
+        return (Disk) Proxy.newProxyInstance(
+                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, args) -> {
+                    if (method.getName().equals(methodName) && path.equals(args[0])) {
+                        throw new NoPermissionException("read", path, null);
+                    }
+                    try {
+                        return method.invoke(disk, args);
+                    } catch (InvocationTargetException failed) {
+                        throw failed.getCause();
+                    }
+                });
     }
 
     void losePower() {

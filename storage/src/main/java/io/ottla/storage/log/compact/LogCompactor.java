@@ -3,6 +3,7 @@ package io.ottla.storage.log.compact;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
@@ -175,7 +176,7 @@ public final class LogCompactor {
     private boolean apply(CompactionTask task, CompactionTask.Step step, long nowMs) throws IOException {
         switch (step) {
             case CompactionTask.Step.Swap swap -> {
-                if (isStillWanted(task, swap.group())) {
+                if (isStillWanted(task, swap.group()) && leaveJournal(swap.group())) {
                     swap(swap.group(), nowMs);
                 } else {
                     discard(swap.group());
@@ -248,12 +249,21 @@ public final class LogCompactor {
         return true;
     }
 
+    /** Returns false after a shortage, which must not end the use of the log. */
+    private boolean leaveJournal(Compaction.CleanedGroup group) throws IOException {
+        try {
+            flusher.leaveJournal(group.replaced().getLast().baseOffset());
+            return true;
+        } catch (ShortageException passing) {
+            return false;
+        }
+    }
+
     private void swap(Compaction.CleanedGroup group, long nowMs) throws IOException {
         SegmentFacts cleaned = group.cleaned();
         int first = log.segments.floor(cleaned.baseOffset());
         List<LogSegment> old = List.copyOf(
                 log.segments.all().subList(first, first + group.replaced().size()));
-        flusher.leaveJournal(old.getLast().baseOffset());
         log.ownFiles.beforeSwap(old, cleaned);
         rename(cleaned, Stage.CLEANED, Stage.SWAP);
         List<Path> deleted = new ArrayList<>();

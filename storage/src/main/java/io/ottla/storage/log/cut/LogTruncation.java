@@ -3,6 +3,7 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.LogPast;
@@ -97,6 +98,12 @@ public final class LogTruncation implements LogGuard.Undo {
 
     @Override
     public void takeBackUnwritten(long nowMs) throws IOException {
+        try {
+            // The cut forces the segment, and the journal must learn if that fails.
+            leaveJournal();
+        } catch (OutOfFilesException passing) {
+            // The mark can stay, since no entry has the bytes to cut.
+        }
         log.noteChanged();
         if (log.segments.active().baseOffset() > log.logEndOffset()) {
             // This segment was created for a replicated batch after a gap, and the batch could not be written.

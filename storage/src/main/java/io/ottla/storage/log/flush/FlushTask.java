@@ -163,6 +163,10 @@ public final class FlushTask {
                 file.file().force();
             }
         } catch (IOException refused) {
+            if (journal != null) {
+                // It may now have the only copy of acknowledged records.
+                throw journal.fail(refused);
+            }
             throw new StorageFailure(
                     names.logDir(), "flushing " + names.folder().getFileName(), refused);
         }

@@ -36,12 +36,15 @@ final class JournaledEnd {
     /** The position once the running flush is done. */
     private int nextPosition;
 
+    /** The new mark of a flush that is not done. It has no entries, so the next try can use it. */
+    private Optional<JournalMark> pending = Optional.empty();
+
     /** The marks that a flush removes and creates, before it forces the log's folder. */
     record Change(Journal journal, List<JournalMark> removed, Optional<JournalMark> created) {
         /** Returns false if a shortage has prevented the new mark. The records are on disk all the same. */
         boolean apply(Disk disk) throws IOException {
             for (JournalMark mark : removed) {
-                mark.remove(disk);
+                journal.release(mark);
             }
             try {
                 if (created.isPresent()) {
@@ -77,15 +80,15 @@ final class JournaledEnd {
             return Optional.empty();
         }
         position = UNMARKED;
+        pending = pending.filter(mark -> isWanted && mark.baseOffset() == active.baseOffset());
+        pending.ifPresent(marks::remove);
         List<JournalMark> removed = List.copyOf(marks);
-        Optional<JournalMark> created = isWanted
-                ? Optional.of(new JournalMark(
-                        log.folder,
-                        active.baseOffset(),
-                        log.environment.random().nextLong()))
-                : Optional.empty();
-        created.ifPresent(marks::add);
-        return Optional.of(new Change(journal, removed, created));
+        if (isWanted && pending.isEmpty()) {
+            long id = log.environment.random().nextLong();
+            pending = Optional.of(new JournalMark(log.folder, active.baseOffset(), id));
+        }
+        pending.ifPresent(marks::add);
+        return Optional.of(new Change(journal, removed, pending));
     }
 
     /** The new bytes of the flush that has just begun, if the journal can take them. */
@@ -98,6 +101,7 @@ final class JournaledEnd {
     /** Ends a flush that is done. */
     void complete(Optional<Change> change, boolean hasMark) {
         change.ifPresent(applied -> marks.removeAll(applied.removed()));
+        pending = Optional.empty();
         position = hasMark ? nextPosition : UNMARKED;
     }
 
@@ -108,7 +112,7 @@ final class JournaledEnd {
             nextPosition = UNMARKED;
             // They stay in the list, since a running flush may still create the last one.
             for (JournalMark mark : marks) {
-                mark.remove(log.environment.disk());
+                journal.release(mark);
             }
             log.environment.disk().forceDirectory(log.folder);
         }

@@ -30,9 +30,10 @@ public final class LogFlusher {
 
     private long lastFlushMs;
     private long generation;
-    private long runningUpTo;
     private long runningDecidedOffset;
-    private boolean running;
+    /** Null between flushes. */
+    private FlushTask running;
+
     private boolean rolled;
     /** True if the file with the topic's id may not be on disk yet. */
     private boolean metadataUnflushed;
@@ -76,7 +77,7 @@ public final class LogFlusher {
     }
 
     public boolean isRunning() {
-        return running;
+        return running != null;
     }
 
     /** The number of times that records were removed from the log's end. */
@@ -89,7 +90,7 @@ public final class LogFlusher {
      * the segment that ends at {@code offset}. So the caller must force these indexes to disk.
      */
     public boolean mayRecoverFrom(long offset) {
-        return recoveryPoint >= offset || (running && runningUpTo >= offset);
+        return recoveryPoint >= offset || (isRunning() && running.upToOffset() >= offset);
     }
 
     /** Notes that a segment was closed. The next flush includes it and the new segment's producer snapshot. */
@@ -169,7 +170,7 @@ public final class LogFlusher {
     public Optional<FlushTask> begin(long wantedOffset) throws IOException {
         // After a gap, the active segment begins above the log's end until its first batch is written.
         long upToOffset = Math.min(wantedOffset, log.logEndOffset());
-        if (running || upToOffset <= recoveryPoint) {
+        if (isRunning() || upToOffset <= recoveryPoint) {
             return Optional.empty();
         }
         return Optional.of(begin(upToOffset, log.segments.active()));
@@ -182,7 +183,7 @@ public final class LogFlusher {
      *     folder
      */
     public FlushTask beginLast(boolean folderToo) throws IOException {
-        if (running) {
+        if (isRunning()) {
             throw new IllegalStateException("another flush of " + log.partition + " is running");
         }
         log.noteNamesChanged();
@@ -217,10 +218,9 @@ public final class LogFlusher {
                 takeUnflushedFiles());
         log.noteFlushBegun();
         rolled = rolled && upToOffset < log.segments.active().baseOffset();
-        running = true;
-        runningUpTo = upToOffset;
         runningDecidedOffset = decidedBefore(upToOffset);
         FlushTask task = new FlushTask(log.environment.disk(), names, files, upToOffset, generation);
+        running = task;
         offerJournal(
                 task,
                 growing != null
@@ -272,7 +272,11 @@ public final class LogFlusher {
 
     /** Ends a flush that has run. If it was postponed, the next flush repeats it. */
     public void complete(FlushTask task) {
-        running = false;
+        if (!task.equals(running)) {
+            // It is a flush of the log that this one has replaced, in a move between data folders.
+            return;
+        }
+        running = null;
         if (journaled != null) {
             task.reportTo(journaled);
         }

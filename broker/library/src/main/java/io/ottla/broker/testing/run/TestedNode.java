@@ -115,7 +115,11 @@ public final class TestedNode implements AutoCloseable {
         }
         close();
         for (Path folder : settings.storage().logDirs()) {
-            Files.deleteIfExists(folder.resolve(CleanShutdownMarker.FILE_NAME));
+            Path marker = folder.resolve(CleanShutdownMarker.FILE_NAME);
+            // After a failed stop, a journal's barrier may have this name.
+            if (Files.isRegularFile(marker)) {
+                Files.delete(marker);
+            }
         }
     }
 
