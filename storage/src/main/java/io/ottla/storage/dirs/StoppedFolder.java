@@ -56,19 +56,15 @@ public final class StoppedFolder implements AutoCloseable {
         }
     }
 
-    /** Empty if a node uses the folder. Applies its journal, which could otherwise undo a change of a log. */
+    /** Empty if a node uses the folder. */
     public static Optional<StoppedFolder> lock(Disk disk, Path path) throws IOException {
-        Optional<StoppedFolder> folder =
-                disk.lock(path.resolve(FoundFolders.LOCK)).map(lock -> new StoppedFolder(disk, path, lock));
-        try {
-            if (folder.isPresent()) {
-                JournalReplay.apply(disk, path);
-            }
-            return folder;
-        } catch (IOException refused) {
-            folder.get().close();
-            throw refused;
-        }
+        return disk.lock(path.resolve(FoundFolders.LOCK)).map(lock -> new StoppedFolder(disk, path, lock));
+    }
+
+    /** Does {@link StrayLog#limitEpochs}. Applies the journal first, which would otherwise bring the old epochs back. */
+    public void limitEpochs(StrayLog stray, int leaderEpochMax) throws IOException {
+        JournalReplay.apply(disk, path);
+        stray.limitEpochs(leaderEpochMax);
     }
 
     /** Makes the next start count a kill as a power failure, since the folder may lack records of that run. */

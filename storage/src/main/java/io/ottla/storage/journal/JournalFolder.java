@@ -31,7 +31,7 @@ public record JournalFolder(Disk disk, Path logDir) {
         return disk.exists(logDir.resolve(NAME)) || hasBarrier();
     }
 
-    private boolean hasBarrier() throws IOException {
+    boolean hasBarrier() throws IOException {
         return disk.stat(logDir.resolve(BARRIER)).kind() == Disk.Kind.FOLDER;
     }
 

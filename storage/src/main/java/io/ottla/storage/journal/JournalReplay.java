@@ -2,15 +2,19 @@ package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.disk.ShortageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +28,10 @@ public final class JournalReplay {
 
     private final JournalFolder folder;
     private final Disk disk;
+    private final boolean hasBarrier;
+
+    /** The folders that the disk has refused, and that no partition uses. */
+    private final Set<Path> leftOut = new HashSet<>();
 
     /** By their id, which an operator's copy of a partition's folder shares. */
     private final Map<Long, List<JournalMark>> marks = new LinkedHashMap<>();
@@ -45,9 +53,14 @@ public final class JournalReplay {
         }
     }
 
-    private JournalReplay(JournalFolder folder) {
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private JournalReplay(JournalFolder folder) throws IOException {
         this.folder = folder;
         this.disk = folder.disk();
+        this.hasBarrier = folder.hasBarrier();
     }
 
     /** Does nothing in a data folder without a journal. No broker may use the folder. */
@@ -63,13 +76,14 @@ public final class JournalReplay {
         if (!marks.isEmpty()) {
             LOG.info("Applying the journal in {} to {} segments", folder.logDir(), marks.size());
             boolean isWhole = copyFiles();
-            for (JournalMark mark :
-                    marks.values().stream().flatMap(List::stream).toList()) {
-                if (isWhole) {
-                    mark.remove(disk);
-                } else {
-                    mark.forceSegment(disk);
-                }
+            List<JournalMark> all =
+                    marks.values().stream().flatMap(List::stream).toList();
+            for (JournalMark mark : all) {
+                workIn(mark.folder(), isWhole ? () -> mark.remove(disk) : () -> mark.forceSegment(disk));
+            }
+            // A mark that came back would tell of a lost journal.
+            for (JournalMark mark : all) {
+                workIn(mark.folder(), () -> disk.forceDirectory(mark.folder()));
             }
         }
         // The logs that were deleted before a kill must not come back without the journal.
@@ -81,11 +95,33 @@ public final class JournalReplay {
         for (String name : disk.list(folder.logDir())) {
             Path log = folder.logDir().resolve(name);
             // Each log has a hyphen in its name. Other folders, such as lost+found, may be unreadable.
-            if (name.contains("-") && disk.stat(log).kind() == Disk.Kind.FOLDER) {
-                for (JournalMark mark : JournalMark.in(log, disk.list(log))) {
-                    marks.computeIfAbsent(mark.id(), id -> new ArrayList<>()).add(mark);
-                }
+            if (name.contains("-")) {
+                workIn(log, () -> findMarksIn(log));
             }
+        }
+    }
+
+    private void findMarksIn(Path log) throws IOException {
+        if (disk.stat(log).kind() == Disk.Kind.FOLDER) {
+            for (JournalMark mark : JournalMark.in(log, disk.list(log))) {
+                marks.computeIfAbsent(mark.id(), id -> new ArrayList<>()).add(mark);
+            }
+        }
+    }
+
+    /** Only a partition's own folder can stop the replay for good, so setting that log aside is a way out. */
+    private void workIn(Path log, Step step) throws IOException {
+        try {
+            if (!leftOut.contains(log)) {
+                step.run();
+            }
+        } catch (IOException refused) {
+            if (refused instanceof ShortageException
+                    || log.getFileName().toString().matches(".+-\\d+")) {
+                throw refused;
+            }
+            LOG.warn("The journal is not applied to {}: {}", log, RefusalReason.of(refused));
+            leftOut.add(log);
         }
     }
 
@@ -109,27 +145,47 @@ public final class JournalReplay {
             long size = file.size();
             JournalBlock block =
                     new JournalBlock(ByteBuffer.allocate(JournalBlock.capacityFor(size + JournalBlock.PAGE_BYTES)));
+            JoinedEntries entries = new JoinedEntries(this::copyEntry);
             Round newest = Round.NONE;
             for (long position = 0; position < size; ) {
                 if (block.read(file, position)) {
-                    block.forEachEntry(this::copyEntry);
+                    block.forEachEntry(entries::add);
                     newest = newest.with(block, position);
                     position += block.sizeBytes();
                 } else {
                     position += JournalBlock.PAGE_BYTES;
                 }
             }
+            entries.flush();
             return newest;
         }
     }
 
     private void copyEntry(long markId, int position, ByteBuffer content) throws IOException {
         for (JournalMark mark : marks.getOrDefault(markId, List.of())) {
-            try (DiskFile segment = disk.open(mark.segment(), Disk.Mode.WRITE)) {
-                segment.write(position, content.duplicate());
-            } catch (NoSuchFileException deleted) {
-                // Retention has deleted the segment, or the log's recovery will miss it.
+            workIn(mark.folder(), () -> write(mark.segment(), position, content.duplicate()));
+        }
+    }
+
+    private void write(Path path, int position, ByteBuffer content) throws IOException {
+        try (DiskFile segment = disk.open(path, Disk.Mode.WRITE)) {
+            if (!hasBarrier) {
+                checkEqual(segment, position, content);
             }
+            segment.write(position, content);
+        } catch (NoSuchFileException deleted) {
+            // Retention has deleted the segment, or the log's recovery will miss it.
+        }
+    }
+
+    /** Without the barrier, a broker that knows no marks may have written newer records. Only the operator can tell. */
+    private static void checkEqual(DiskFile segment, int position, ByteBuffer content) throws IOException {
+        ByteBuffer found = ByteBuffer.allocate(content.remaining());
+        segment.read(position, found);
+        if (!found.flip().equals(content)) {
+            throw new IOException("its journal differs from its logs, and the folder " + JournalFolder.BARRIER
+                    + " is gone. If Kafka or an earlier release has run there since the crash, delete "
+                    + JournalFolder.NAME + ". If not, create the missing folder");
         }
     }
 }

@@ -286,7 +286,7 @@ final class RepairProgram extends Command {
         TopicPartition partition = partitionOf(stray.folder());
         Adoptions.Plan plan = adoptions.plan(stray, partition);
         Task adoption = whileStopped(stray.folder().getParent(), stopped -> {
-            stray.limitEpochs(plan.leaderEpochMax());
+            stopped.limitEpochs(stray, plan.leaderEpochMax());
             if (!plan.keepsTopicId()) {
                 stray.forgetTopic();
             }
