@@ -4,6 +4,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Viewer;
@@ -50,7 +51,8 @@ public final class InspectedNode {
                         List.of(),
                         id == 0 ? signs : List.of()))
                 .toList();
-        var state = new ClusterState(0, "", brokers, Optional.empty(), List.of(), List.of(), List.of(), List.of());
+        var state = new ClusterState(
+                0, "", brokers, Optional.empty(), List.of(), List.of(), List.of(), Durability.UNKNOWN, List.of());
         return Status.of(state).findings().stream()
                 .map(one -> one.sentence() + ". " + one.cause())
                 .toList();

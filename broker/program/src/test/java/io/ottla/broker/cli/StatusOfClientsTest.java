@@ -170,7 +170,8 @@ class StatusOfClientsTest {
         String servers = broker.bootstrapServers();
 
         assertThat(StatusRun.until(0, gap, servers, as(user), ANY_DISK))
-                .startsWith("All is well in what you may see: 1 broker, 0 topics");
+                .startsWith("All is well in what you may see: 1 broker, 0 topics")
+                .contains("Durability    unknown");
         StatusRun.until(3, gap, servers, as(user), "--may-stop=1", "--ignore=no-spare-controller");
     }
 

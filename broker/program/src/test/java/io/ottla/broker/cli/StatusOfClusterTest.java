@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 class StatusOfClusterTest {
     /** The disk of the machine that runs the tests may be nearly full. */
     private static final String ANY_DISK = "--ignore=disk-fills";
+
+    private static final String FLUSH_DEFAULT = "log.flush.interval.messages";
 
     private static void create(OttlaCluster cluster, NewTopic... topics) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
@@ -55,6 +60,38 @@ class StatusOfClusterTest {
                     .isZero();
             assertThat(StatusRun.until(0, "All is well: 3 brokers, 2 topics, 0 groups", servers, ANY_DISK))
                     .doesNotContain("Not seen");
+        }
+    }
+
+    @Test
+    void aPowerFailureLosesNothingOnlyIfAllTopicsAndBrokersFlush() throws Exception {
+        try (OttlaCluster cluster = OttlaCluster.start(
+                        List.of(0, 0, 0), (id, settings) -> settings.set(FLUSH_DEFAULT, id == 3 ? "2" : "1"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            String first = cluster.bootstrapServers().split(",", -1)[0];
+            String ignored = ANY_DISK + ",default-differs";
+            create(cluster, new NewTopic("own", 1, (short) 3).configs(Map.of("flush.messages", "1")));
+            StatusRun.until(0, "loses nothing", first, ignored);
+
+            create(cluster, new NewTopic("plain", 1, (short) 3));
+            StatusRun.until(0, "records of 1 topic, by the default of broker 3", first, ignored);
+            StatusRun.until(
+                    0,
+                    "\"durability\":{\"atRisk\":\"records\",\"unflushedTopics\":1,\"unflushedBrokers\":[3]}",
+                    first,
+                    ignored,
+                    "--json");
+
+            var edit = new AlterConfigOp(new ConfigEntry(FLUSH_DEFAULT, "1"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(edit)))
+                    .all()
+                    .get();
+            StatusRun.until(0, "loses nothing", first, ignored);
+
+            cluster.control().broker(3).kill();
+            assertThat(StatusRun.until(2, "BAD broker-down", first)).contains("Durability    unknown");
+            create(cluster, new NewTopic("rash", Map.of(0, List.of(1, 2))).configs(Map.of("flush.messages", "2")));
+            StatusRun.until(2, "records of at least 1 topic: rash", first);
         }
     }
 

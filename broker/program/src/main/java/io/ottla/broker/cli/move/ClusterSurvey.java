@@ -4,6 +4,7 @@ import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.Surveyor;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.survey.Survey.Purpose;
 import io.ottla.broker.peer.PeerAddress;
@@ -80,7 +81,16 @@ public final class ClusterSurvey {
 
     /** Such a cluster is an obstacle in any state, and has no quorum to describe. */
     private static ClusterState withZooKeeper(String clusterId) {
-        return new ClusterState(0, clusterId, List.of(), Optional.empty(), List.of(), List.of(), List.of(), List.of());
+        return new ClusterState(
+                0,
+                clusterId,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Durability.UNKNOWN,
+                List.of());
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {

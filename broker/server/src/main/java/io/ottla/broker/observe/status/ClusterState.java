@@ -26,6 +26,7 @@ public record ClusterState(
         List<Topic> topics,
         List<Group> groups,
         List<Transaction> transactions,
+        Durability durability,
         List<Gap> gaps) {
 
     public Stream<Partition> partitions() {
@@ -43,7 +44,7 @@ public record ClusterState(
                         ? new Broker(one.id(), one.address(), one.presence(), one.silence(), one.folders(), signs)
                         : one)
                 .toList();
-        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, gaps);
+        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
     }
 
     /** This state without the keys of records. */

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.status.print;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Broker;
 import io.ottla.broker.observe.status.ClusterState.Folder;
+import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Quorum;
@@ -27,7 +28,15 @@ public record StatusJson(CommandLines commands) {
         return json.put("topics", state.topics().size())
                 .put("partitions", state.partitions().count())
                 .put("groups", state.groups().size())
-                .put("openTransactions", state.transactions().size());
+                .put("openTransactions", state.transactions().size())
+                .put("durability", durability(state.durability()));
+    }
+
+    private static JsonObject durability(Durability durability) {
+        return new JsonObject()
+                .put("atRisk", id(durability.atRisk()))
+                .put("unflushedTopics", durability.unflushedTopics().size())
+                .putNumbers("unflushedBrokers", durability.unflushedBrokers());
     }
 
     public JsonObject of(StopCheck check) {

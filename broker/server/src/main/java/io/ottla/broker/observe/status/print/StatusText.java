@@ -65,7 +65,32 @@ public record StatusText(CommandLines commands) {
                 "  Partitions    " + partitions(state),
                 "  Disks         " + disks(state),
                 "  Groups        " + groups(state),
-                "  Transactions  " + transactions(state));
+                "  Transactions  " + transactions(state),
+                "  Durability    " + durability(state));
+    }
+
+    private static String durability(ClusterState state) {
+        return switch (state.durability().atRisk()) {
+            case NOTHING ->
+                state.topics().isEmpty()
+                        ? "no topics yet"
+                        : "a power failure of all nodes loses nothing that was acknowledged with acks=all";
+            case RECORDS -> "a power failure of all nodes may lose the newest records of " + unflushed(state);
+            case UNKNOWN -> "unknown, since not all topics and brokers were seen";
+        };
+    }
+
+    /** Names the exceptions in a cluster that is meant to be durable. */
+    private static String unflushed(ClusterState state) {
+        List<String> topics = state.durability().unflushedTopics();
+        List<Integer> brokers = state.durability().unflushedBrokers();
+        String count = (state.durability().isComplete() ? "" : "at least ") + some(topics.size(), "topic");
+        if (brokers.isEmpty()) {
+            return count + ": " + Words.firstOf(topics.getFirst(), topics.size());
+        }
+        return brokers.containsAll(state.runningIds())
+                ? count
+                : count + ", by the default of " + Words.numbered("broker", brokers);
     }
 
     private static String controllers(Quorum quorum) {

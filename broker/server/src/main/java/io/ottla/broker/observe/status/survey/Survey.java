@@ -94,6 +94,8 @@ public final class Survey {
                     entry.members(),
                     member -> new BrokerVisit(member, identities, clock, gaps::add).run(purpose));
             TopicSurvey listed = resultOf(described);
+            Future<List<FlushSurvey.Default>> defaults =
+                    threads.submit(() -> flushDefaults(threads, visits, listed.flushes()));
             List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
             noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
             noteWithheldSigns(visits);
@@ -102,16 +104,18 @@ public final class Survey {
             }
             Optional<Quorum> controllers = resultOf(quorum);
             List<Topic> topics = confirmed(listed.topics(resultOf(moves)), visits);
+            List<Broker> brokers = brokers(visits, topics);
             return new ClusterState(
                     nowMs,
                     listed.metadata().clusterId(),
-                    brokers(visits, topics),
+                    brokers,
                     controllers,
                     topics,
                     groups,
                     visits.stream()
                             .flatMap(visit -> visit.transactions().stream())
                             .toList(),
+                    listed.flushes().durability(resultOf(defaults), brokers.size(), hidesNoTopic(brokers)),
                     gaps.stream()
                             .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
                             .toList());
@@ -213,13 +217,34 @@ public final class Survey {
         }
     }
 
-    /** Comes after all waiting, so that a stop is judged by the latest facts. */
-    private List<Topic> confirmed(List<Topic> topics, List<BrokerVisit> visits) {
-        List<Entry.Member> running = visits.stream()
+    private List<FlushSurvey.Default> flushDefaults(
+            ExecutorService threads, List<BrokerVisit> visits, FlushSurvey flushes)
+            throws IOException, InterruptedException {
+        List<Entry.Member> asked = purpose == Purpose.STATUS ? running(visits) : List.of();
+        return all(threads, asked, member -> flushes.defaultOf(member, dialer)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** A hidden topic shows only in the data folders, so each of them must have been read. */
+    private boolean hidesNoTopic(List<Broker> brokers) {
+        return gaps.stream().noneMatch(gap -> gap.part() == Gap.Part.TOPICS)
+                && brokers.stream()
+                        .map(Broker::folders)
+                        .allMatch(folders ->
+                                !folders.isEmpty() && folders.stream().allMatch(ClusterState.Folder::isOnline));
+    }
+
+    private static List<Entry.Member> running(List<BrokerVisit> visits) {
+        return visits.stream()
                 .filter(visit -> visit.broker().isRunning())
                 .map(BrokerVisit::member)
                 .toList();
-        return purpose == Purpose.STOP ? new AgreedReplicas(dialer).of(topics, running) : topics;
+    }
+
+    /** Comes after all waiting, so that a stop is judged by the latest facts. */
+    private List<Topic> confirmed(List<Topic> topics, List<BrokerVisit> visits) {
+        return purpose == Purpose.STOP ? new AgreedReplicas(dialer).of(topics, running(visits)) : topics;
     }
 
     /** A refusal comes at once. So a coordinator that is late has let the question pass. */

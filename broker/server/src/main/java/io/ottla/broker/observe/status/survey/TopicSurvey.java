@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param settings by topic, as far as the user may read them
  */
-record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> settings) {
+record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> settings, FlushSurvey flushes) {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
     private static final OngoingPartitionReassignment NO_MOVE = new OngoingPartitionReassignment();
@@ -45,7 +45,8 @@ record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> s
                 .toList();
         Map<String, Map<String, String>> settings = new HashMap<>();
         int refused = 0;
-        for (var reply : Configs.describe(broker, resources, List.of(MIN_IN_SYNC, UNCLEAN))) {
+        var replies = Configs.describe(broker, resources, List.of(MIN_IN_SYNC, UNCLEAN, FlushSurvey.KEY));
+        for (var reply : replies) {
             if (reply.isOk()) {
                 settings.put(reply.value().resource().name(), reply.value().values());
             } else if (reply.isForbidden()) {
@@ -57,7 +58,7 @@ record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> s
                     Gap.Part.SETTINGS,
                     "the settings of " + Words.some(refused, "topic") + ". They need DescribeConfigs on the topic."));
         }
-        return new TopicSurvey(metadata, settings);
+        return new TopicSurvey(metadata, settings, new FlushSurvey(replies));
     }
 
     /** Returns some of the stored topics that the metadata lacks. They are hidden, or were just created or deleted. */

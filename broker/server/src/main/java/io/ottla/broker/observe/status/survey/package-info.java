@@ -9,6 +9,7 @@
  *     BrokerVisit  each broker   its signs, data folders, transactions, groups and their offsets
  *   then, at once:
  *     LagSurvey    each leader   the ends of partitions, and the age of waiting records
+ *     FlushSurvey  each broker   its default for flushes
  *   or, for a stop:
  *     AgreedReplicas  each broker   the replicas in sync
  * </pre>

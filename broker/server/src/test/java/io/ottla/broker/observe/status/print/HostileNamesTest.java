@@ -3,6 +3,7 @@ package io.ottla.broker.observe.status.print;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.rule.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,8 +45,16 @@ class HostileNamesTest {
     @Test
     void theScreenGetsNoControlCodes() {
         var group = new ClusterState.Group("a\033[2J\nb" + Character.toString(0x202E), "classic", false, 1, true);
-        var state =
-                new ClusterState(0, "c", List.of(), Optional.empty(), List.of(), List.of(group), List.of(), List.of());
+        var state = new ClusterState(
+                0,
+                "c",
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(group),
+                List.of(),
+                Durability.UNKNOWN,
+                List.of());
 
         assertThat(new StatusText(COMMANDS).lines(Status.of(state)))
                 .startsWith("WARNING: Group a?[2J?b? is 1 record behind, by a minute or more")

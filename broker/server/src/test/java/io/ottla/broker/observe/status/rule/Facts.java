@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.ClusterState.Partition;
 import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.ClusterState.Topic;
 import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Kind;
@@ -85,7 +86,8 @@ public final class Facts {
     }
 
     public ClusterState state() {
-        return new ClusterState(0, "c", List.copyOf(brokers.values()), quorum, topics, groups, transactions, gaps);
+        return new ClusterState(
+                0, "c", List.copyOf(brokers.values()), quorum, topics, groups, transactions, Durability.UNKNOWN, gaps);
     }
 
     List<Finding> findings() {
