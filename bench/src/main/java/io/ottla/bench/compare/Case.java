@@ -13,7 +13,7 @@ import java.util.Set;
  * @param step how it is measured
  * @param rows the measures that the table shows. The file of raw values has all measures
  * @param roles the brokers on which it is measured, if the run has them
- * @param base the name of the same case with fewer cores or nodes
+ * @param base the name of the same case with fewer cores or nodes, or without fsync
  */
 record Case(String name, When when, Step step, List<Row> rows, Set<Role> roles, Optional<String> base) {
     /** The runs that include a case. */

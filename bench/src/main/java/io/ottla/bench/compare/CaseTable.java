@@ -311,6 +311,7 @@ final class CaseTable {
             alone("Twelve idle nodes with 200 replicas each", IDLE_OF_TWELVE),
             alone("Three nodes with TLS, batches of 16 KB, two groups", rates("no delay", Duration.ZERO)),
             alone("Three zones with TLS, batches of 16 KB, two groups", rates("2 ms apart", BETWEEN_ZONES)),
+            alone("Three nodes with and without flush.messages=1, batches of 4 KB", DurableStep.cases()),
             UPKEEP,
             GROUPS,
             VERY_MANY,

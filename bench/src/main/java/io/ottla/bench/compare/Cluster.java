@@ -2,6 +2,7 @@ package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
 import io.ottla.bench.relay.Relay;
+import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
@@ -120,6 +121,17 @@ final class Cluster implements Closeable {
         nodes().forEach(Target::launch);
         for (Target node : nodes()) {
             Brokers.await(node, this::checkComplete);
+        }
+    }
+
+    /** Lets {@link SlowWrites} delay the syncs of the nodes. Call it before their start. */
+    void prepareSlowSyncs(Contestant contestant) throws IOException, InterruptedException {
+        for (int i = 0; i < nodes.size(); i++) {
+            nodes.set(
+                    i,
+                    Brokers.create(
+                            contestant,
+                            SlowWrites.prepareSyncs(nodes.get(i).target().settings())));
         }
     }
 

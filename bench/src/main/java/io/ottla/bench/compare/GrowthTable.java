@@ -19,8 +19,8 @@ final class GrowthTable {
             return "";
         }
         String titles = Stream.of(Role.values()).map(Role::title).collect(Collectors.joining(" | "));
-        return "\n### Growth with cores and nodes\n\n| case | divided by | measure | " + titles + " |\n|---|---|---|"
-                + "---:|".repeat(Role.values().length) + "\n" + lines;
+        return "\n### Each broker compared with itself\n\n| case | divided by | measure | " + titles
+                + " |\n|---|---|---|" + "---:|".repeat(Role.values().length) + "\n" + lines;
     }
 
     private static String line(Case one, Measure measure, Results results) {

@@ -18,11 +18,20 @@ public final class SlowWrites implements AutoCloseable {
 
     /** Compiles the library, and returns the settings of a node that loads it. */
     public static TargetSettings prepare(TargetSettings node) throws IOException, InterruptedException {
-        Path library = Files.createDirectories(node.workFolder()).resolve("slow-writes.so");
+        return loading(node, "slow-writes");
+    }
+
+    /** Like {@link #prepare(TargetSettings)}, but only syncs are delayed: in all folders, and one after the other. */
+    public static TargetSettings prepareSyncs(TargetSettings node) throws IOException, InterruptedException {
+        return loading(node, "slow-syncs");
+    }
+
+    private static TargetSettings loading(TargetSettings node, String name) throws IOException, InterruptedException {
+        Path library = Files.createDirectories(node.workFolder()).resolve(name + ".so");
         Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), "-xc", "-", "-ldl")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (InputStream source = SlowWrites.class.getResourceAsStream("slow-writes.c");
+        try (InputStream source = SlowWrites.class.getResourceAsStream(name + ".c");
                 OutputStream input = compiler.getOutputStream()) {
             source.transferTo(input);
         }
