@@ -18,7 +18,7 @@ NO_STYLE = ["-Dspotless.check.skip", "-Dcheckstyle.skip"]
 
 MANY_FAULTS = [
     "-Dcompat.targets=ottla,reference", "-Dcluster.kills=20", "-Dcluster.cuts=10", "-Dquorum.kills=20", "-Dquorum.cuts=10",
-    "-Dmix.seconds=600", "-DargLine=-Xmx6g --enable-native-access=ALL-UNNAMED",
+    "-Dpower.cuts=20", "-Dmix.seconds=600", "-DargLine=-Xmx6g --enable-native-access=ALL-UNNAMED",
 ]
 
 # The classes of each step, as the ends of their paths without "Test.java". A class belongs to the first step that

@@ -15,6 +15,7 @@ from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
 FORMER_RELEASE = "5d544def7"
+RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
 # compat-tests/run has the tests of these modules.
 MATRIX_MODULES = ("compat-tests/clients", "compat-tests/image", "compat-tests/applications", "junit/examples")
@@ -83,6 +84,7 @@ GROUPS = [
     Group("transactions", "compat.transactions.*"),
     Group("streams", "compat.streams.*"),
     Group("groups", "compat.groups.* compat.share.*"),
+    Group("power-cuts", "crash.PowerCut formats.LeftJournal", before=(".ci/with-release", RELEASE_WITHOUT_JOURNAL)),
     Group("folders", "compat.formats.* compat.disk.* compat.crash.* compat.budget.*"),
     Group("tools", "compat.tools.*"),
     Group("bucket", "compat.tier.* ottla.s3.*"),

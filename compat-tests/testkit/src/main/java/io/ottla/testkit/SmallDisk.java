@@ -6,6 +6,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class SmallDisk implements AutoCloseable {
 
     private static final long COMMAND_TIMEOUT_S = 60;
     private static final int BLOCK_BYTES = 64 * 1024;
+    private static final int IN_FLIGHT_COLUMN = 8;
 
     private final Path image;
     private final Path folder;
@@ -119,8 +121,13 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     private Path errorTrigger() throws IOException {
-        Path device = Path.of(output("findmnt", "-n", "-o", "SOURCE", folder.toString()));
-        return Path.of("/sys/fs/ext4", device.getFileName().toString(), "trigger_fs_error");
+        return Path.of("/sys/fs/ext4", device(), "trigger_fs_error");
+    }
+
+    private String device() throws IOException {
+        return Path.of(output("findmnt", "-n", "-o", "SOURCE", folder.toString()))
+                .getFileName()
+                .toString();
     }
 
     /** Lets all writes wait until {@code step} has ended. A process that waits for a write cannot even be killed. */
@@ -137,6 +144,35 @@ public final class SmallDisk implements AutoCloseable {
         if (!isThawed) {
             throw new IllegalStateException("still frozen: " + folder);
         }
+    }
+
+    /**
+     * Copies the blocks that the device has got, and so nothing of the file system's page cache. Freeze its users first.
+     * The kernel may still write, so the copy is repeated until it shows a single moment.
+     */
+    public void copyDevice() throws IOException {
+        Path counters = Path.of("/sys/block", device(), "stat");
+        Await.until(() -> {
+            String before = Files.readString(counters);
+            if (!run("cp", "--sparse=always", image.toString(), copy().toString())) {
+                throw new IOException("cannot copy " + image);
+            }
+            return before.strip().split(" +", -1)[IN_FLIGHT_COLUMN].equals("0")
+                    && before.equals(Files.readString(counters));
+        });
+    }
+
+    /** Goes on with the result of {@link #copyDevice}, as after a power failure at that moment. */
+    public void mountCopy() throws IOException {
+        unmount();
+        Files.move(copy(), image, StandardCopyOption.REPLACE_EXISTING);
+        if (!mount()) {
+            throw new IOException("cannot mount the copy of " + image);
+        }
+    }
+
+    private Path copy() {
+        return image.resolveSibling("small-disk-copy.img");
     }
 
     /** Mounts the file system again, as after a repair. */
