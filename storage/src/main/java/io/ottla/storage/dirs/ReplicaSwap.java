@@ -1,6 +1,7 @@
 package io.ottla.storage.dirs;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ public record ReplicaSwap(Path current, Path deleted, Path future, Path live) {
      *     Shortage}, after which the log stays in use, only if both folders have their old names
      */
     public void run(Disk disk) {
+        forceJournaled(disk);
         try {
             rename(disk, current, deleted);
             rename(disk, future, live);
@@ -37,6 +39,17 @@ public record ReplicaSwap(Path current, Path deleted, Path future, Path live) {
             takeBack(disk, live, future, failure);
             takeBack(disk, deleted, current, failure);
             throw isUndone(disk, failure) ? failure : lasting(failure);
+        }
+    }
+
+    /** The journal takes a renamed log for a deleted one, but the rename may be undone. */
+    private void forceJournaled(Disk disk) {
+        try {
+            for (JournalMark mark : JournalMark.in(current, disk.list(current))) {
+                mark.forceSegment(disk);
+            }
+        } catch (IOException refused) {
+            throw StorageFailure.of(current.toAbsolutePath().getParent(), "flushing " + current, refused);
         }
     }
 

@@ -54,7 +54,7 @@ public record JournalMark(Path folder, long baseOffset, long id) {
     }
 
     /** Makes the entries so far needless. A deleted segment must then stay deleted, since it would lack their bytes. */
-    void forceSegment(Disk disk) throws IOException {
+    public void forceSegment(Disk disk) throws IOException {
         try (DiskFile file = disk.open(segment(), Disk.Mode.WRITE)) {
             forceOnce(file);
         } catch (NoSuchFileException deleted) {

@@ -14,12 +14,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class UnforcedSegments {
     private final JournalFolder folder;
     private final Queue<JournalMark> marks;
-    private volatile boolean hasDeletedLogs;
+    private volatile boolean isDone;
     private volatile IOException failure;
 
     UnforcedSegments(JournalFolder folder, Collection<JournalMark> marks) {
         this.folder = folder;
         this.marks = new ConcurrentLinkedQueue<>(marks);
+        this.isDone = marks.isEmpty();
     }
 
     /** Returns when all are on disk. After a shortage, the next call does the rest. */
@@ -31,9 +32,10 @@ final class UnforcedSegments {
         if (failure != null) {
             throw failure;
         }
-        if (hasDeletedLogs) {
-            // They would come back without the journal's bytes.
+        if (!isDone) {
+            // Deleted logs would come back without the journal's bytes.
             folder.disk().forceDirectory(folder.logDir());
+            isDone = true;
         }
     }
 
@@ -41,12 +43,9 @@ final class UnforcedSegments {
         try {
             if (folder.disk().exists(mark.path())) {
                 mark.forceSegment(folder.disk());
-            } else {
-                // Or the log has forced the segment itself.
-                hasDeletedLogs = true;
             }
         } catch (NoSuchFileException deleted) {
-            hasDeletedLogs = true;
+            // The log is deleted, or has forced the segment before a move.
         } catch (ShortageException passing) {
             throw passing;
         } catch (IOException refused) {

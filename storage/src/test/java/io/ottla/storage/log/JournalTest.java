@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.ottla.storage.dirs.ReplicaSwap;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
@@ -109,6 +110,21 @@ class JournalTest {
             bed.write("x", "y", "z");
 
             assertThat(bed.readAfterPowerFailure()).isEqualTo(bed.acknowledged);
+        }
+    }
+
+    @Test
+    void aLogWhoseMoveIsUndoneNeedsNoEarlierEntry() {
+        for (int seed = 0; seed < 5; seed++) {
+            JournalTestBed bed = new JournalTestBed(seed);
+            bed.write("a", "b", "c");
+            Path log = bed.logs.folder;
+            var swap = new ReplicaSwap(
+                    log, log.resolveSibling("old"), log.resolveSibling("missing"), log.resolveSibling("new"));
+            assertThatThrownBy(() -> swap.run(bed.logs.disk)).isInstanceOf(StorageFailure.class);
+            bed.losePower();
+
+            assertThat(bed.logs.open(0, 0, false).readAll(0)).isEqualTo(bed.acknowledged);
         }
     }
 

@@ -124,7 +124,7 @@ public final class LogTestBed {
     LogTestBed own(RecoveredLog found, int maxOpen) {
         files = new FilePool(disk, maxOpen);
         var environment = new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget);
-        environment.useJournals(logDir -> journal);
+        journal.ifPresent(given -> environment.useJournals(logDir -> Optional.of(given)));
         environment.expireBy(latestExpiryMs::get);
         log = new PartitionLog(found, config(), environment);
         return this;
