@@ -10,8 +10,11 @@ import io.ottla.wire.message.IncrementalAlterConfigsRequest;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.ottla.wire.message.IncrementalAlterConfigsResponse;
+import io.ottla.wire.message.ListConfigResourcesRequest;
+import io.ottla.wire.message.ListConfigResourcesResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -115,16 +118,49 @@ public final class Configs {
     public static Reply<Void> change(
             BrokerCalls brokers, ConfigResource resource, List<AlterableConfig> edits, boolean validateOnly)
             throws IOException {
-        var changed = new AlterConfigsResource()
-                .resourceType(resource.type().id())
-                .resourceName(resource.name())
-                .configs(edits);
-        var request =
-                new IncrementalAlterConfigsRequest().validateOnly(validateOnly).resources(List.of(changed));
-        var result = brokers.askOnce(brokerFor(resource), request, IncrementalAlterConfigsResponse.class)
-                .responses()
-                .getFirst();
-        return Reply.of(result.errorCode(), result.errorMessage());
+        return changeAll(brokers, Map.of(resource, edits), validateOnly)
+                .values()
+                .iterator()
+                .next();
+    }
+
+    /**
+     * Like {@link #change}, in few requests. Each resource succeeds or fails by itself.
+     *
+     * @param edits of a single broker, or of any number of other resources
+     */
+    public static Map<ConfigResource, Reply<Void>> changeAll(
+            BrokerCalls brokers, Map<ConfigResource, List<AlterableConfig>> edits, boolean validateOnly)
+            throws IOException {
+        Map<ConfigResource, Reply<Void>> replies = new LinkedHashMap<>();
+        var portions = Parts.ofWeight(
+                Parts.RECORDS_OF_REQUEST_MAX,
+                edits.keySet(),
+                each -> edits.get(each).size());
+        for (List<ConfigResource> some : portions) {
+            var changed = some.stream()
+                    .map(each -> new AlterConfigsResource()
+                            .resourceType(each.type().id())
+                            .resourceName(each.name())
+                            .configs(edits.get(each)));
+            var request = new IncrementalAlterConfigsRequest()
+                    .validateOnly(validateOnly)
+                    .resources(changed.toList());
+            var answer = brokers.askOnce(brokerFor(some.getFirst()), request, IncrementalAlterConfigsResponse.class);
+            for (var each : answer.responses()) {
+                var resource = new ConfigResource(ConfigResource.Type.of(each.resourceType()), each.resourceName());
+                replies.put(resource, Reply.of(each.errorCode(), each.errorMessage()));
+            }
+        }
+        return replies;
+    }
+
+    /** The ids of the groups that have settings. Kafka answers this since 4.1. */
+    public static Reply<List<String>> configuredGroups(BrokerCalls brokers) throws IOException {
+        var request = new ListConfigResourcesRequest().resourceTypes(List.of(ConfigResource.Type.GROUP.id()));
+        var answer = brokers.ask(BrokerCalls.ANY, request, ListConfigResourcesResponse.class);
+        var ids = answer.configResources().stream().map(ListConfigResourcesResponse.ConfigResource::resourceName);
+        return Reply.of(ids.toList(), answer.errorCode(), null);
     }
 
     private static int brokerFor(ConfigResource resource) {

@@ -2,6 +2,9 @@ package io.ottla.broker.peer.client;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.CreatePartitionsRequest;
+import io.ottla.wire.message.CreatePartitionsRequest.CreatePartitionsTopic;
+import io.ottla.wire.message.CreatePartitionsResponse;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
@@ -26,6 +29,9 @@ public final class Topics {
     /** Among a topic's authorized operations. */
     private static final int READ_BIT = 1 << 3;
 
+    /** A generous guess of the cluster's default, to size requests. */
+    private static final int DEFAULT_PARTITIONS_GUESS = 64;
+
     private Topics() {}
 
     /** @param partitions -1 for the cluster's default, as with {@code replicas} */
@@ -42,6 +48,10 @@ public final class Topics {
 
         public CreateTopicsRequest request(int timeoutMs) {
             return new CreateTopicsRequest().topics(List.of(toMessage())).timeoutMs(timeoutMs);
+        }
+
+        private long metadataRecords() {
+            return 1L + configs.size() + (partitions < 0 ? DEFAULT_PARTITIONS_GUESS : partitions);
         }
     }
 
@@ -101,6 +111,47 @@ public final class Topics {
                 .topics()
                 .getFirst();
         return Reply.of(result, result.errorCode(), result.errorMessage());
+    }
+
+    /** Creates topics in few requests, or only checks them. Returns the replies by name. */
+    public static Map<String, Reply<Void>> createAll(
+            BrokerCalls brokers, List<NewTopic> topics, int timeoutMs, boolean validateOnly) throws IOException {
+        Map<String, Reply<Void>> replies = new LinkedHashMap<>();
+        for (List<NewTopic> some : Parts.ofWeight(Parts.RECORDS_OF_REQUEST_MAX, topics, NewTopic::metadataRecords)) {
+            var request = new CreateTopicsRequest()
+                    .topics(some.stream().map(NewTopic::toMessage).toList())
+                    .timeoutMs(timeoutMs)
+                    .validateOnly(validateOnly);
+            brokers.askOnce(BrokerCalls.ANY, request, CreateTopicsResponse.class)
+                    .topics()
+                    .forEach(each -> replies.put(each.name(), Reply.of(each.errorCode(), each.errorMessage())));
+        }
+        return replies;
+    }
+
+    /**
+     * Adds partitions, or only checks that. Returns the replies by name.
+     *
+     * @param counts the number of partitions that each topic shall have in all
+     */
+    public static Map<String, Reply<Void>> grow(
+            BrokerCalls brokers, Map<String, Integer> counts, int timeoutMs, boolean validateOnly) throws IOException {
+        Map<String, Reply<Void>> replies = new LinkedHashMap<>();
+        for (List<String> some : Parts.ofWeight(Parts.RECORDS_OF_REQUEST_MAX, counts.keySet(), counts::get)) {
+            var topics = some.stream()
+                    .map(name -> new CreatePartitionsTopic()
+                            .name(name)
+                            .count(counts.get(name))
+                            .assignments(null));
+            var request = new CreatePartitionsRequest()
+                    .topics(topics.toList())
+                    .timeoutMs(timeoutMs)
+                    .validateOnly(validateOnly);
+            brokers.askOnce(BrokerCalls.ANY, request, CreatePartitionsResponse.class)
+                    .results()
+                    .forEach(each -> replies.put(each.name(), Reply.of(each.errorCode(), each.errorMessage())));
+        }
+        return replies;
     }
 
     public static Reply<Void> delete(BrokerCalls brokers, Uuid topicId, int timeoutMs) throws IOException {

@@ -5,6 +5,7 @@
  * <pre>
  *   Topics, Configs, Nodes, Reassignments  ─┐                  ┌─ a user's client ──► KeptConnections
  *   Groups, GroupMembers, GroupOffsets      ├──► BrokerCalls ──┤
+ *   Acls, Quotas, ScramCredentials          │                  │
  *   PartitionReads, Transactions           ─┘                  └─ NodeClient ───────► PeerCalls, as this node
  * </pre>
  *

@@ -6,10 +6,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
-import io.ottla.wire.message.ListConfigResourcesRequest;
-import io.ottla.wire.message.ListConfigResourcesResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Gives groups the settings that they have at the source, until their topics are promoted. A key is deleted only if it
@@ -108,13 +104,10 @@ final class GroupSettings {
 
     /** Empty before Kafka 4.1, or if the brokers' user lacks DescribeConfigs on the cluster. */
     private static Optional<Set<String>> configuredAt(BrokerCalls source) {
-        var request = new ListConfigResourcesRequest().resourceTypes(List.of(ConfigResource.Type.GROUP.id()));
         try {
-            return Optional.of(source.ask(BrokerCalls.ANY, request, ListConfigResourcesResponse.class))
-                    .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
-                    .map(answer -> answer.configResources().stream()
-                            .map(ListConfigResourcesResponse.ConfigResource::resourceName)
-                            .collect(Collectors.toSet()));
+            return Optional.of(Configs.configuredGroups(source))
+                    .filter(Reply::isOk)
+                    .map(ids -> Set.copyOf(ids.value()));
         } catch (IOException unsupported) {
             return Optional.empty();
         }

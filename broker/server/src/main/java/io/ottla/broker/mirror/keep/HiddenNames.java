@@ -7,7 +7,6 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.CreateAclsRequest.AclCreation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param acls all of the source
  */
-record HiddenNames(Round round, Reply<List<AclCreation>> acls) {
+record HiddenNames(Round round, Reply<List<Acl>> acls) {
     static HiddenNames of(Round round) {
         return new HiddenNames(round, AclCopies.tryRead(round.source));
     }
@@ -66,7 +65,7 @@ record HiddenNames(Round round, Reply<List<AclCreation>> acls) {
         Stream<NameRange> guarded = acls.value().stream()
                 .filter(acl -> acl.resourceType() == ResourceKind.TOPIC.code()
                         && !acl.resourceName().equals(Acl.WILDCARD))
-                .map(acl -> new NameRange(acl.resourceName(), acl.resourcePatternType() == Acl.PREFIXED))
+                .map(acl -> new NameRange(acl.resourceName(), acl.patternType() == Acl.PREFIXED))
                 .filter(range -> isWanted.test(range.sample()));
         List<NameRange> hidden =
                 hiddenAmong(Stream.concat(NameRange.of(choice.topics().orElseThrow()).stream(), guarded)

@@ -4,20 +4,18 @@ import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.controller.access.Acl;
 import io.ottla.controller.image.ClientQuotasImage;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.CreateAclsRequest.AclCreation;
-import io.ottla.wire.message.DescribeClientQuotasRequest;
-import io.ottla.wire.message.DescribeClientQuotasResponse;
-import io.ottla.wire.message.DescribeUserScramCredentialsRequest;
-import io.ottla.wire.message.DescribeUserScramCredentialsResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -30,12 +28,12 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     private static final String USER = "User:";
 
     /** @param all the ACLs of the source */
-    void find(Reply<List<AclCreation>> all) {
+    void find(Reply<List<Acl>> all) {
         List<String> mirrors = round.followedTopics();
         if (mirrors.isEmpty()) {
             return;
         }
-        List<AclCreation> wanted = AclCopies.concerning(all.value(), mirrors);
+        List<Acl> wanted = AclCopies.concerning(all.value(), mirrors);
         if (all.isOk()) {
             compareAcls(wanted, mirrors);
         } else if (all.error() != ErrorCode.SECURITY_DISABLED) {
@@ -45,12 +43,12 @@ record LeftAccess(Round round, Optional<String> ownUser) {
         findQuotas(mirrors);
     }
 
-    private void compareAcls(List<AclCreation> wanted, List<String> mirrors) {
-        Reply<List<AclCreation>> here = AclCopies.tryRead(round.own);
-        Set<AclCreation> present = Set.copyOf(here.value());
+    private void compareAcls(List<Acl> wanted, List<String> mirrors) {
+        Reply<List<Acl>> here = AclCopies.tryRead(round.own);
+        Set<Acl> present = Set.copyOf(here.value());
         round.findings.aclsArrived(
                 (int) wanted.stream().filter(present::contains).count());
-        List<AclCreation> missing = wanted.stream()
+        List<Acl> missing = wanted.stream()
                 .filter(acl -> !present.contains(acl)
                         && !ownUser.map(name -> USER + name).equals(Optional.of(acl.principal())))
                 .toList();
@@ -77,7 +75,7 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     /** An operator who has created ACLs for the mirrors has thought of them. */
     private void noteUnreadAcls(String reason, List<String> mirrors) {
         String sentence = "the source's ACLs cannot be read (" + reason + ")";
-        Reply<List<AclCreation>> here = AclCopies.tryRead(round.own);
+        Reply<List<Acl>> here = AclCopies.tryRead(round.own);
         if (here.isOk() && AclCopies.concerning(here.value(), mirrors).isEmpty()) {
             round.findings.lack(Gap.Kind.ACLS.gap(
                     "",
@@ -94,8 +92,8 @@ record LeftAccess(Round round, Optional<String> ownUser) {
         return new StartCommand(round.sourceName, round.choice).withAcls(mirrors);
     }
 
-    private static Set<String> principalsIn(List<AclCreation> acls) {
-        return acls.stream().map(AclCreation::principal).collect(Collectors.toCollection(TreeSet::new));
+    private static Set<String> principalsIn(List<Acl> acls) {
+        return acls.stream().map(Acl::principal).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** @param principals those in the ACLs that concern the mirrors; empty if any user may be a client */
@@ -103,12 +101,7 @@ record LeftAccess(Round round, Optional<String> ownUser) {
         Set<String> here = round.view.image().security().scram().keySet().stream()
                 .map(SecurityImage.ScramUser::name)
                 .collect(Collectors.toSet());
-        List<String> missing = ask(
-                        new DescribeUserScramCredentialsRequest().users(null),
-                        DescribeUserScramCredentialsResponse.class)
-                .stream()
-                .flatMap(answer -> answer.results().stream())
-                .map(result -> result.user())
+        List<String> missing = keysAtSource(ScramCredentials::all).stream()
                 .filter(user -> !here.contains(user) && !ownUser.equals(Optional.of(user)))
                 .filter(user -> principals.isEmpty()
                         || principals.get().contains(USER + user)
@@ -134,18 +127,11 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     }
 
     private void findQuotas(List<String> mirrors) {
-        Set<Set<ClientQuotasImage.Part>> here = round.view.image().quotas().byEntity().keySet().stream()
-                .map(entity -> Set.copyOf(entity.parts()))
-                .collect(Collectors.toSet());
-        List<String> missing = ask(new DescribeClientQuotasRequest(), DescribeClientQuotasResponse.class).stream()
-                .filter(answer -> answer.entries() != null)
-                .flatMap(answer -> answer.entries().stream())
-                .map(entry -> entry.entity().stream()
-                        .map(part ->
-                                new ClientQuotasImage.Part(part.entityType(), Optional.ofNullable(part.entityName())))
-                        .collect(Collectors.toCollection(TreeSet::new)))
-                .filter(parts -> !here.contains(parts))
-                .map(parts -> parts.stream()
+        Set<ClientQuotasImage.Entity> here =
+                round.view.image().quotas().byEntity().keySet();
+        List<String> missing = keysAtSource(Quotas::all).stream()
+                .filter(entity -> !here.contains(entity))
+                .map(entity -> entity.parts().stream()
                         .map(part -> part.type() + "=" + part.name().orElse("<default>"))
                         .collect(Collectors.joining(" with ")))
                 .sorted()
@@ -156,11 +142,11 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     }
 
     /** Empty if the source lacks the request, as Kafka before 2.7 may. An answer with an error lists nothing. */
-    private <R> Optional<R> ask(ApiMessage request, Class<R> answer) {
+    private <K, V> Set<K> keysAtSource(BrokerCalls.Question<Reply<SortedMap<K, V>>> question) {
         try {
-            return Optional.of(round.source.ask(BrokerCalls.ANY, request, answer));
+            return question.ask(round.source).value().keySet();
         } catch (IOException unsupported) {
-            return Optional.empty();
+            return Set.of();
         }
     }
 }

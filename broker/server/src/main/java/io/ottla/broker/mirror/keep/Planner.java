@@ -8,9 +8,9 @@ import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -135,7 +135,7 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
     private List<String> users(Set<String> topics) throws IOException {
         AclCopies.all(own, "here");
         return AclCopies.ofSource(source, topics).stream()
-                .map(CreateAclsRequest.AclCreation::principal)
+                .map(Acl::principal)
                 .distinct()
                 .sorted()
                 .toList();
