@@ -67,7 +67,7 @@ public final class FlushTask {
     }
 
     /** Lets the flush keep the log's marks up to date, or use them. */
-    void join(JournaledEnd end, boolean isAwaited) {
+    void useJournal(JournaledEnd end, boolean isAwaited) {
         journal = end.journal();
         marks = end.begin(isAwaited);
         if (names.isEmpty() && files.size() == 1) {

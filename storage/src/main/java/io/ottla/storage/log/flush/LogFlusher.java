@@ -237,7 +237,7 @@ public final class LogFlusher {
                     .ifPresent(journal -> journaled = new JournaledEnd(log, journal));
         }
         if (journaled != null) {
-            task.join(journaled, isAwaited);
+            task.useJournal(journaled, isAwaited);
         }
     }
 
