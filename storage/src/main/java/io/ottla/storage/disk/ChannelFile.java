@@ -87,9 +87,18 @@ final class ChannelFile implements DiskFile {
     }
 
     @Override
+    public void forceData() throws IOException {
+        force(false);
+    }
+
+    @Override
     public void force() throws IOException {
+        force(true);
+    }
+
+    private void force(boolean withTimes) throws IOException {
         try {
-            channel.force(true);
+            channel.force(withTimes);
         } catch (IOException refused) {
             throw FileDisk.translated("write", path, refused);
         }

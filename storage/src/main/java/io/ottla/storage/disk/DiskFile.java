@@ -34,6 +34,11 @@ public interface DiskFile extends AutoCloseable {
     /** Forces the content and the length of the file to disk. */
     void force() throws IOException;
 
+    /** As {@link #force}, but may leave out the time of the last change. That saves a write if the file has not grown. */
+    default void forceData() throws IOException {
+        force();
+    }
+
     /**
      * Sends up to {@code count} bytes from {@code position} on to {@code target}, by the kernel alone if possible.
      *

@@ -187,6 +187,13 @@ public final class WatchedDisk implements Disk {
         }
 
         @Override
+        public void forceData() throws IOException {
+            try (Caller unused = enter(path)) {
+                file.forceData();
+            }
+        }
+
+        @Override
         public void force() throws IOException {
             try (Caller unused = enter(path)) {
                 file.force();

@@ -2,7 +2,6 @@ package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -56,18 +55,9 @@ public record JournalMark(Path folder, long baseOffset, long id) {
     /** Makes the entries so far needless. A deleted segment must then stay deleted, since it would lack their bytes. */
     public void forceSegment(Disk disk) throws IOException {
         try (DiskFile file = disk.open(segment(), Disk.Mode.WRITE)) {
-            forceOnce(file);
+            Fsync.once(file);
         } catch (NoSuchFileException deleted) {
             disk.forceDirectory(folder);
-        }
-    }
-
-    /** No failure of an fsync counts as a shortage. The kernel may drop the data, and report success at the next try. */
-    static void forceOnce(DiskFile file) throws IOException {
-        try {
-            file.force();
-        } catch (ShortageException shortage) {
-            throw new IOException("fsync has failed: " + shortage.getMessage(), shortage);
         }
     }
 }

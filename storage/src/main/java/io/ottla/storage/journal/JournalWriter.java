@@ -68,19 +68,19 @@ final class JournalWriter {
         if (block.add(entry)) {
             inBlock.add(entry);
         } else {
-            JournalMark.forceOnce(entry.segment());
+            Fsync.once(entry.segment());
         }
     }
 
     /** Forces the block. If the journal cannot take it, as on a full disk, the segments are forced instead. */
     void commit() throws IOException {
         if (!inBlock.isEmpty() && writeBlock()) {
-            JournalMark.forceOnce(file);
+            Fsync.once(file);
             position += block.sizeBytes();
             inBlock.forEach(entry -> inRound.put(entry.mark().id(), entry.mark()));
         } else {
             for (JournalEntry entry : inBlock) {
-                JournalMark.forceOnce(entry.segment());
+                Fsync.once(entry.segment());
             }
         }
         inBlock.clear();
