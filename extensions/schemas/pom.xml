@@ -57,6 +57,7 @@
               <skip>false</skip>
               <includes>
                 <include>io/ottla/schemas/fake/*</include>
+                <include>io/ottla/schemas/TestRegistry*</include>
               </includes>
             </configuration>
           </execution>

@@ -19,7 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A registry whose topic is a list. Requests are written as lines, such as {@code GET /subjects}. */
+/**
+ * A registry whose topic is a list. Requests are written as lines, such as {@code GET /subjects}. The tests of the
+ * commands use it too.
+ */
 public final class TestRegistry {
 
     /** @param value null for a tombstone */

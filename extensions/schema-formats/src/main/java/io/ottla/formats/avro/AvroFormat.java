@@ -3,6 +3,7 @@ package io.ottla.formats.avro;
 import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import java.util.regex.Pattern;
@@ -19,6 +20,11 @@ public final class AvroFormat implements Format {
     @Override
     public String type() {
         return "AVRO";
+    }
+
+    @Override
+    public Outline outlineOf(String text) throws InvalidSchemaException {
+        return TypeNames.in(text);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.formats.avro;
 
+import io.ottla.formats.encode.Encoding;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Footprint;
@@ -9,6 +10,7 @@ import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -114,5 +116,19 @@ final class AvroSchema implements ParsedSchema {
         if (root.getType() != Schema.Type.BYTES) {
             new ValueCheck(layout, new Input(payload)).checkAll(root);
         }
+    }
+
+    @Override
+    public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
+        return Encoding.checked(this, ValueWriter.write(root, json, types));
+    }
+
+    @Override
+    public Map<String, String> typesIn(ByteBuffer payload) throws UndecodableException {
+        if (layout.unclearUnions().isEmpty()) {
+            return Map.of();
+        }
+        check(payload);
+        return ValuePrinter.branchesOf(layout.unclearUnions(), root, payload);
     }
 }

@@ -2,8 +2,10 @@ package io.ottla.formats.avro;
 
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.apache.avro.Schema;
 
 /**
@@ -18,6 +20,7 @@ final class Layout {
     private static final Measured OPEN = new Measured(0, new Schema.Field[1]);
 
     private final IdentityHashMap<Schema, Measured> records = new IdentityHashMap<>(4);
+    private final Set<Schema> unclearUnions = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
     /** @throws TooLargeException if types nest too deeply, in the text or through their names */
     Layout(Schema root) {
@@ -30,6 +33,11 @@ final class Layout {
 
     Schema.Field[] fieldsWithBytes(Schema record) {
         return records.get(record).fieldsWithBytes();
+    }
+
+    /** The unions whose JSON may leave the branch open. */
+    Set<Schema> unclearUnions() {
+        return Collections.unmodifiableSet(unclearUnions);
     }
 
     boolean isEmpty(Schema type) {
@@ -49,7 +57,12 @@ final class Layout {
             case RECORD -> measure(type, levelsAbove).height();
             case ARRAY -> 1 + height(type.getElementType(), levelsAbove + 1);
             case MAP -> 1 + height(type.getValueType(), levelsAbove + 1);
-            case UNION -> highest(type.getTypes(), levelsAbove);
+            case UNION -> {
+                if (Unions.hasSimilarBranches(type)) {
+                    unclearUnions.add(type);
+                }
+                yield highest(type.getTypes(), levelsAbove);
+            }
             case NULL, BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES, STRING, ENUM, FIXED -> 0;
         };
         if (levelsAbove + height > Limits.NESTING_MAX) {

@@ -26,10 +26,10 @@ import org.apache.avro.Schema;
  */
 final class LogicalValues {
     /** Bounds both the bytes and the scale of a decimal. Printing a longer one takes much time. */
-    private static final int DECIMAL_SIZE_MAX = 1_000;
+    static final int DECIMAL_SIZE_MAX = 1_000;
 
-    private static final int UUID_BYTES = 16;
-    private static final int DURATION_BYTES = 12;
+    static final int UUID_BYTES = 16;
+    static final int DURATION_BYTES = 12;
 
     private final JsonGenerator json;
 
@@ -65,12 +65,12 @@ final class LogicalValues {
         }
     }
 
-    private static String logicalType(Schema type) {
+    static String logicalType(Schema type) {
         return Objects.requireNonNullElse(type.getProp("logicalType"), "");
     }
 
     /** Returns -1 if the scale is not a whole number. */
-    private static int scale(Schema type) {
+    static int scale(Schema type) {
         return type.getObjectProp("scale", 0) instanceof Integer scale ? scale : -1;
     }
 

@@ -28,9 +28,9 @@ import org.apache.avro.util.internal.Accessor;
  * <p>It also takes what Avro 1.11 took and 1.12 refuses: any namespace, and {@code {"type": "Name"}} for a named type.
  */
 final class TypeReader {
-    private static final Set<String> PRIMITIVES =
+    static final Set<String> PRIMITIVES =
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
-    private static final Set<String> COMPLEX = Set.of("record", "enum", "fixed", "array", "map");
+    static final Set<String> COMPLEX = Set.of("record", "enum", "fixed", "array", "map");
     private static final Set<String> TYPE_KEYS =
             Set.of("type", "name", "namespace", "doc", "aliases", "fields", "symbols", "items", "values", "size");
     private static final Set<String> FIELD_KEYS = Set.of("name", "type", "doc", "default", "order", "aliases");
@@ -252,7 +252,7 @@ final class TypeReader {
     }
 
     private String fullName(String name, String space) {
-        String full = space == null || space.isEmpty() || name.contains(".") ? name : space + "." + name;
+        String full = TypeNames.full(name, space);
         count(NAME_BYTES + (long) Character.BYTES * full.length());
         fullNamesLength += full.length();
         if (fullNamesLength > FULL_NAMES_LENGTH_MAX) {

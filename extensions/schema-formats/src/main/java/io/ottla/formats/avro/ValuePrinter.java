@@ -9,6 +9,10 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import org.apache.avro.Schema;
 
 /** Prints a payload that has passed {@link ValueCheck} as plain JSON: a union is just its value. */
@@ -19,29 +23,44 @@ final class ValuePrinter {
     private final StringWriter text;
     private final JsonGenerator json;
     private final LogicalValues logical;
+    private final Set<Schema> notedUnions;
+    private final Map<String, String> branches = new LinkedHashMap<>();
+    private long branchesLength;
 
-    private ValuePrinter(Input input, StringWriter text, JsonGenerator json) {
+    private ValuePrinter(Input input, StringWriter text, JsonGenerator json, Set<Schema> notedUnions) {
         this.input = input;
         this.text = text;
         this.json = json;
+        this.notedUnions = notedUnions;
         logical = new LogicalValues(json);
     }
 
     static String print(Schema root, ByteBuffer payload) throws UndecodableException {
+        return walk(root, payload, Collections.emptySet()).text.toString();
+    }
+
+    /** Names the branch of each value of these unions, by its JSON Pointer. Null needs none. */
+    static Map<String, String> branchesOf(Set<Schema> unions, Schema root, ByteBuffer payload)
+            throws UndecodableException {
+        return walk(root, payload, unions).branches;
+    }
+
+    private static ValuePrinter walk(Schema root, ByteBuffer payload, Set<Schema> notedUnions)
+            throws UndecodableException {
         Input input = new Input(payload);
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
-            ValuePrinter printer = new ValuePrinter(input, text, json);
+            ValuePrinter printer = new ValuePrinter(input, text, json, notedUnions);
             if (root.getType() == Schema.Type.BYTES) {
                 printer.logical.writeBytes(root, input.readBytes(input.remaining()));
             } else {
                 printer.value(root);
             }
             printer.checkLength();
+            return printer;
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return text.toString();
     }
 
     private void value(Schema type) throws IOException, UndecodableException {
@@ -56,10 +75,20 @@ final class ValuePrinter {
             case FIXED -> logical.writeBytes(type, input.readBytes(type.getFixedSize()));
             case STRING -> json.writeString(string());
             case ENUM -> json.writeString(type.getEnumSymbols().get(input.readInt()));
-            case UNION -> value(type.getTypes().get(input.readInt()));
+            case UNION -> union(type);
             case RECORD -> record(type);
             case ARRAY -> array(type.getElementType());
             case MAP -> map(type.getValueType());
+        }
+    }
+
+    private void union(Schema type) throws IOException, UndecodableException {
+        Schema branch = type.getTypes().get(input.readInt());
+        value(branch);
+        if (branch.getType() != Schema.Type.NULL && notedUnions.contains(type)) {
+            String pointer = json.getOutputContext().pathAsPointer().toString();
+            branches.put(pointer, branch.getFullName());
+            branchesLength += pointer.length() + branch.getFullName().length();
         }
     }
 
@@ -103,7 +132,7 @@ final class ValuePrinter {
     }
 
     private void checkLength() throws UndecodableException {
-        if (text.getBuffer().length() + json.getOutputBuffered() > Limits.JSON_LENGTH_MAX) {
+        if (branchesLength + text.getBuffer().length() + json.getOutputBuffered() > Limits.JSON_LENGTH_MAX) {
             throw new UndecodableException("its JSON has more than " + Limits.JSON_LENGTH_MAX + " characters");
         }
     }

@@ -3,6 +3,7 @@ package io.ottla.formats.json;
 import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 
@@ -11,6 +12,11 @@ public final class JsonFormat implements Format {
     @Override
     public String type() {
         return "JSON";
+    }
+
+    @Override
+    public Outline outlineOf(String text) throws InvalidSchemaException {
+        return JsonSchema.outlineOf(text);
     }
 
     @Override

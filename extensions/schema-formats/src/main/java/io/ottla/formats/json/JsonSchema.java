@@ -1,11 +1,13 @@
 package io.ottla.formats.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.formats.encode.Encoding;
 import io.ottla.formats.json.check.Allowance;
 import io.ottla.formats.json.check.Validator;
 import io.ottla.formats.json.compare.Comparison;
 import io.ottla.formats.json.link.Linker;
 import io.ottla.formats.json.link.NormalForm;
+import io.ottla.formats.json.link.Outlines;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.pattern.TooCostlyException;
 import io.ottla.formats.json.text.BadJsonException;
@@ -18,11 +20,14 @@ import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +53,10 @@ final class JsonSchema implements ParsedSchema {
         String text = Printing.compact(json);
         checkLength(text, "schema");
         return new JsonSchema(text, Linker.link(json, imports, strictness, footprint));
+    }
+
+    static Outline outlineOf(String text) throws InvalidSchemaException {
+        return Outlines.of(read(text, "schema", Footprint.unlimited()));
     }
 
     private static JsonNode read(String text, String subject, Footprint footprint) throws InvalidSchemaException {
@@ -119,6 +128,15 @@ final class JsonSchema implements ParsedSchema {
         }
         if (fault.isPresent()) {
             throw new UndecodableException(fault.get());
+        }
+    }
+
+    @Override
+    public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
+        try {
+            return Encoding.checked(this, JsonText.oneLine(json).getBytes(StandardCharsets.UTF_8));
+        } catch (BadJsonException bad) {
+            throw new UnencodableException("it " + bad.getMessage());
         }
     }
 }

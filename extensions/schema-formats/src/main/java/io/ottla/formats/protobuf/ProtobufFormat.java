@@ -5,6 +5,7 @@ import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import java.util.Optional;
@@ -19,6 +20,11 @@ public final class ProtobufFormat implements Format {
     @Override
     public Optional<String> formOf(String text) {
         return Serialized.matches(text) ? Optional.of("serialized") : Optional.empty();
+    }
+
+    @Override
+    public Outline outlineOf(String text) throws InvalidSchemaException {
+        return ProtobufSchema.outlineOf(text);
     }
 
     @Override

@@ -2,15 +2,20 @@ package io.ottla.formats.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.ottla.formats.encode.Encoding;
 import io.ottla.formats.protobuf.compare.Comparison;
 import io.ottla.formats.protobuf.link.Linker;
 import io.ottla.formats.protobuf.link.Serialized;
+import io.ottla.formats.protobuf.model.Budget;
+import io.ottla.formats.protobuf.model.BuiltIns;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Symbols;
 import io.ottla.formats.protobuf.payload.Layouts;
+import io.ottla.formats.protobuf.payload.Messages;
 import io.ottla.formats.protobuf.payload.Payloads;
 import io.ottla.formats.protobuf.print.Printer;
 import io.ottla.formats.protobuf.print.Style;
+import io.ottla.formats.protobuf.syntax.FileParser;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Footprint;
@@ -18,12 +23,15 @@ import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -56,6 +64,15 @@ final class ProtobufSchema implements ParsedSchema {
                     "The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters when it is printed.");
         }
         return schema;
+    }
+
+    /** A file has no name for itself: others import it by its path. */
+    static Outline outlineOf(String text) throws InvalidSchemaException {
+        List<String> imports =
+                FileParser.parse(text, new Budget(Footprint.unlimited())).file().getDependencyList();
+        return new Outline(
+                List.of(),
+                imports.stream().filter(path -> BuiltIns.find(path).isEmpty()).toList());
     }
 
     /** Reads a descriptor as its stored text will be read. A descriptor can say things that no text can. */
@@ -130,5 +147,21 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public void check(ByteBuffer payload) throws UndecodableException {
         Payloads.check(file, layouts, payload);
+    }
+
+    @Override
+    public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
+        return Encoding.checked(this, Messages.write(file, layouts, Optional.ofNullable(types.get(WHOLE)), json));
+    }
+
+    @Override
+    public Map<String, String> typesIn(ByteBuffer payload) throws UndecodableException {
+        String message = Payloads.messageOf(file, layouts, payload);
+        return message.equals(file.getMessageTypes().getFirst().getFullName()) ? Map.of() : Map.of(WHOLE, message);
+    }
+
+    @Override
+    public List<String> messages() {
+        return Messages.namesIn(file);
     }
 }

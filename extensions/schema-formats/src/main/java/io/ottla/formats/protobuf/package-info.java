@@ -4,7 +4,7 @@
  * <pre>
  *   text ── syntax ──► draft ── link ──► descriptor ──┬─ print ───► text
  *    ▲                                                ├─ compare ─► incompatibilities
- *    └── print ── link ── descriptor in Base64        └─ payload ─► JSON, or a verdict
+ *    └── print ── link ── descriptor in Base64        └─ payload ─► JSON and back, or a verdict
  * </pre>
  *
  * <p>The stored text is printed from the descriptor, so a file and protoc's descriptor of it get the same id.

@@ -46,6 +46,8 @@ class DecodingTest {
         ByteBuffer payload = bytes("ff" + hex).position(1).asReadOnlyBuffer();
         assertThat(parse(schema).toJson(payload)).isEqualTo(json(expected));
         assertThat(payload.position()).isOne();
+        assertThat(parse(schema).toJson(ByteBuffer.wrap(parse(schema).fromJson(json(expected)))))
+                .isEqualTo(json(expected));
     }
 
     @ParameterizedTest

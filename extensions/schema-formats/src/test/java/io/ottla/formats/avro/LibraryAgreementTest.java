@@ -113,6 +113,25 @@ class LibraryAgreementTest {
         });
     }
 
+    @Test
+    @Seeded(2_000)
+    void aPrintedValueIsEncodedAsTheLibraryDoesIt(Seeds seeds) {
+        seeds.forEach(seed -> {
+            Random random = new Random(seed);
+            String text = RandomSchema.of(random.nextLong(), seed);
+            Schema type = library(text);
+            ParsedSchema schema = Avros.parse(text);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            new GenericDatumWriter<>(type)
+                    .write(value(type, random, 0), EncoderFactory.get().directBinaryEncoder(bytes, null));
+            ByteBuffer payload = ByteBuffer.wrap(bytes.toByteArray());
+
+            assertThat(schema.fromJson(schema.toJson(payload), schema.typesIn(payload)))
+                    .as(text)
+                    .isEqualTo(bytes.toByteArray());
+        });
+    }
+
     private static void checkDamaged(ParsedSchema schema, Schema type, byte[] damaged) throws IOException {
         try {
             JSON.readTree(schema.toJson(ByteBuffer.wrap(damaged)));

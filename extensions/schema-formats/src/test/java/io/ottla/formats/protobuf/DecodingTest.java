@@ -125,7 +125,7 @@ class DecodingTest {
     }
 
     /** A type that begins with a dot is a well-known one. */
-    private static ParsedSchema schemaWith(String fields) throws InvalidSchemaException {
+    static ParsedSchema schemaWith(String fields) throws InvalidSchemaException {
         String body = fields.substring(1).replace(" .", " google.protobuf.");
         return parse(Protos.withSyntax(fields.charAt(0) + " " + IMPORTS + "message A {" + body + "}"));
     }

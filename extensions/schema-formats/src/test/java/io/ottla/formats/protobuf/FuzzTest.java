@@ -97,6 +97,11 @@ class FuzzTest {
                 ByteString valid = randomMessage(type, random, 4);
                 schema.check(framed(valid));
                 Json.object(schema.toJson(framed(valid)));
+                if (!isWellKnown) {
+                    String json = schema.toJson(framed(valid));
+                    byte[] again = schema.fromJson(json);
+                    assertThat(schema.toJson(ByteBuffer.wrap(again))).isEqualTo(json);
+                }
                 List<ByteString> bytes = IntStream.range(0, valid.size())
                         .mapToObj(index -> valid.substring(index, index + 1))
                         .toList();

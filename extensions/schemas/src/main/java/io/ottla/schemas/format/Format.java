@@ -25,4 +25,7 @@ public interface Format {
 
     /** @throws TooLargeException if the schema or one of its imports is past a limit of {@link Limits} */
     ParsedSchema parse(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException;
+
+    /** Finds the names in a text without its imports. Most faults of the text show only in {@link #parse}. */
+    Outline outlineOf(String text) throws InvalidSchemaException;
 }

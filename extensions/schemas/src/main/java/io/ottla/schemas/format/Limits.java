@@ -28,5 +28,8 @@ public final class Limits {
     /** The characters of one record as JSON, and of a list of schemas. */
     public static final int JSON_LENGTH_MAX = 16 << 20;
 
+    /** The bytes of an Avro record that is made from JSON. Defaults make it longer than its text. */
+    public static final int ENCODED_BYTES_MAX = 16 << 20;
+
     private Limits() {}
 }

@@ -2,10 +2,14 @@ package io.ottla.schemas.format;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A valid schema. It is immutable, and any thread may use it. */
 public interface ParsedSchema {
+    /** The JSON Pointer of a whole key or value. */
+    String WHOLE = "";
+
     /**
      * The schema, printed. Two sources have the same one if they differ only in how they are written, as in blanks. It
      * leaves the imports out, and parses to a schema with the same text.
@@ -52,4 +56,34 @@ public interface ParsedSchema {
 
     /** Checks that the payload is exactly one valid value of this schema. Its position stays as it is. */
     void check(ByteBuffer payload) throws UndecodableException;
+
+    /**
+     * Returns the payload for one value of JSON, the reverse of {@link #toJson}. The payload passes {@link #check}. Time
+     * and memory are bounded by the text's length and {@link Limits}.
+     *
+     * @param types as {@link #typesIn} returns them. One counts only where the schema has a choice
+     */
+    byte[] fromJson(String json, Map<String, String> types) throws UnencodableException;
+
+    default byte[] fromJson(String json) throws UnencodableException {
+        return fromJson(json, Map.of());
+    }
+
+    /**
+     * Names the types that the payload's JSON leaves open, each by the JSON Pointer of its value: a message other than
+     * the first, and the branch of a union that has a similar one.
+     */
+    default Map<String, String> typesIn(ByteBuffer payload) throws UndecodableException {
+        return Map.of();
+    }
+
+    /** The type that {@link #typesIn} names for the whole value. */
+    default Optional<String> messageOf(ByteBuffer payload) throws UndecodableException {
+        return Optional.ofNullable(typesIn(payload).get(WHOLE));
+    }
+
+    /** The full names of the messages that a record may be, with the default first. Only Protobuf has any. */
+    default List<String> messages() {
+        return List.of();
+    }
 }

@@ -6,8 +6,10 @@ import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Stands for a parsed schema on a {@link Shelf}. It may be kept for any time: if the schema is gone, it parses again. */
@@ -90,5 +92,20 @@ final class Handle implements ParsedSchema {
             schema.check(payload);
             return null;
         });
+    }
+
+    @Override
+    public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
+        return heap.inTurn(this, schema -> schema.fromJson(json, types));
+    }
+
+    @Override
+    public Map<String, String> typesIn(ByteBuffer payload) throws UndecodableException {
+        return heap.inTurn(this, schema -> schema.typesIn(payload));
+    }
+
+    @Override
+    public List<String> messages() {
+        return heap.inTurn(this, ParsedSchema::messages);
     }
 }

@@ -27,6 +27,9 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
 
         /** Tells if a key, value or header names the same schema in the same way. It allocates nothing. */
         boolean isAtStartOf(ByteBuffer bytes);
+
+        /** Returns the key or value that has this name in front of the payload. */
+        byte[] before(byte[] payload);
     }
 
     public record Id(int id) implements Pointer {
@@ -39,6 +42,15 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
         public boolean isAtStartOf(ByteBuffer bytes) {
             int at = bytes.position();
             return bytes.remaining() > Integer.BYTES && bytes.get(at) == WITH_ID && bytes.getInt(at + 1) == id;
+        }
+
+        @Override
+        public byte[] before(byte[] payload) {
+            return ByteBuffer.allocate(1 + Integer.BYTES + payload.length)
+                    .put(WITH_ID)
+                    .putInt(id)
+                    .put(payload)
+                    .array();
         }
 
         @Override
@@ -68,6 +80,16 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
                     && bytes.get(at) == WITH_GUID
                     && bytes.getLong(at + 1) == guid.getMostSignificantBits()
                     && bytes.getLong(at + 1 + Long.BYTES) == guid.getLeastSignificantBits();
+        }
+
+        @Override
+        public byte[] before(byte[] payload) {
+            return ByteBuffer.allocate(1 + 2 * Long.BYTES + payload.length)
+                    .put(WITH_GUID)
+                    .putLong(guid.getMostSignificantBits())
+                    .putLong(guid.getLeastSignificantBits())
+                    .put(payload)
+                    .array();
         }
 
         @Override

@@ -1,5 +1,6 @@
 /**
- * Finds the schema of a record's key or value. A serializer names it in front of the payload, or in a header:
+ * Finds the schema of a record's key or value, and writes one by its schema. A serializer names the schema
+ * in front of the payload, or in a header:
  *
  * <pre>
  *   0 │ id: 4 bytes     │ payload      the key or value

@@ -6,10 +6,14 @@ import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
 import io.ottla.storage.json.CompactJson;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -64,6 +68,17 @@ public final class WordsFormat implements Format {
             }
         }
         return new Words(fields);
+    }
+
+    /** A schema has the name of its first field. */
+    @Override
+    public Outline outlineOf(String text) {
+        return new Outline(
+                wordsOf(text).stream().limit(1).toList(),
+                wordsOf(text).stream()
+                        .filter(word -> word.startsWith("@"))
+                        .map(word -> word.substring(1))
+                        .toList());
     }
 
     private static List<String> wordsOf(String text) {
@@ -123,6 +138,20 @@ public final class WordsFormat implements Format {
         @Override
         public void check(ByteBuffer payload) throws UndecodableException {
             toJson(payload);
+        }
+
+        @Override
+        public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
+            try {
+                List<?> written = new JsonFields(Json.object(json)).get("fields", List.class);
+                byte[] payload = String.join(
+                                " ", written.stream().map(String::valueOf).toList())
+                        .getBytes(StandardCharsets.US_ASCII);
+                check(ByteBuffer.wrap(payload));
+                return payload;
+            } catch (Json.InvalidJsonException | IllegalArgumentException | UndecodableException misfit) {
+                throw new UnencodableException(misfit.getMessage());
+            }
         }
     }
 }

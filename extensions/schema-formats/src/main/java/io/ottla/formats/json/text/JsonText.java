@@ -51,17 +51,18 @@ public final class JsonText {
         T from(JsonParser parser) throws IOException, BadJsonException;
     }
 
-    /** What happens to a name that an object has twice. */
-    private enum Repeats {
-        LAST_COUNTS,
-        REFUSED
+    /** What a text is read as. */
+    private enum Use {
+        SCHEMA,
+        RECORD,
+        INPUT
     }
 
     private JsonText() {}
 
     /** Reads a schema. Of two members with the same name the last counts, as in other registries. */
     public static JsonNode read(String text) throws BadJsonException {
-        return whole(CharBuffer.wrap(text.toCharArray()), parser -> tree(parser, Repeats.LAST_COUNTS));
+        return whole(CharBuffer.wrap(text.toCharArray()), parser -> tree(parser, Use.SCHEMA));
     }
 
     /** Counts the heap of a schema's tree. Any part of it may stay in a rule, and the schema is printed from a second tree. */
@@ -82,12 +83,30 @@ public final class JsonText {
 
     /** Reads a record. A repeated name is refused, since consumers differ on which of its values counts. */
     public static JsonNode read(ByteBuffer payload) throws BadJsonException {
-        return whole(decode(payload), parser -> tree(parser, Repeats.REFUSED));
+        return whole(decode(payload), parser -> tree(parser, Use.RECORD));
+    }
+
+    /** Reads the input of an encoder like a record. A zero keeps its sign, as in the binary formats. */
+    public static JsonNode readInput(String text) throws BadJsonException {
+        return whole(charactersOf(text), parser -> tree(parser, Use.INPUT));
+    }
+
+    private static CharBuffer charactersOf(String text) throws BadJsonException {
+        checkLength(text.length());
+        return CharBuffer.wrap(text.toCharArray());
     }
 
     /** Returns a record without its blanks. Numbers stay as they are written. */
     public static String oneLine(ByteBuffer payload) throws BadJsonException {
-        String line = Printing.printable(whole(decode(payload), JsonText::copy));
+        return oneLine(decode(payload));
+    }
+
+    public static String oneLine(String text) throws BadJsonException {
+        return oneLine(charactersOf(text));
+    }
+
+    private static String oneLine(CharBuffer text) throws BadJsonException {
+        String line = Printing.printable(whole(text, JsonText::copy));
         checkLength(line.length());
         return line;
     }
@@ -135,14 +154,14 @@ public final class JsonText {
         return BadJsonException.malformed("is not JSON" + place + ": " + Printing.printable(cause));
     }
 
-    private static JsonNode tree(JsonParser parser, Repeats repeats) throws IOException, BadJsonException {
+    private static JsonNode tree(JsonParser parser, Use use) throws IOException, BadJsonException {
         checkNesting(parser);
         JsonToken token = parser.currentToken();
         if (token == JsonToken.START_OBJECT) {
             ObjectNode object = NODES.objectNode();
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 parser.nextToken();
-                if (object.replace(name, tree(parser, repeats)) != null && repeats == Repeats.REFUSED) {
+                if (object.replace(name, tree(parser, use)) != null && use != Use.SCHEMA) {
                     throw BadJsonException.malformed("has the property " + Printing.quoted(name) + " twice");
                 }
             }
@@ -151,12 +170,16 @@ public final class JsonText {
         if (token == JsonToken.START_ARRAY) {
             ArrayNode array = NODES.arrayNode();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                array.add(tree(parser, repeats));
+                array.add(tree(parser, use));
             }
             return array;
         }
         if (token.isNumeric()) {
-            return number(parser);
+            JsonNode number = number(parser);
+            boolean isNegativeZero = use == Use.INPUT
+                    && number.decimalValue().signum() == 0
+                    && parser.getText().startsWith("-");
+            return isNegativeZero ? NODES.numberNode(-0.0) : number;
         }
         if (token.isBoolean()) {
             return NODES.booleanNode(token == JsonToken.VALUE_TRUE);

@@ -11,6 +11,7 @@ import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Symbols;
+import io.ottla.formats.protobuf.model.WireWriter;
 import io.ottla.formats.protobuf.syntax.Option;
 import io.ottla.formats.protobuf.syntax.Scalars;
 import io.ottla.formats.protobuf.syntax.Value;

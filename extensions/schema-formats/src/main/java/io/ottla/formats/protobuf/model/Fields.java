@@ -45,4 +45,8 @@ public final class Fields {
         boolean saysOptional = !isProto3(field.getFile()) || field.toProto().getProto3Optional();
         return saysOptional && field.getRealContainingOneof() == null ? "optional" : "";
     }
+
+    public static String nameInJson(FieldDescriptor field) {
+        return field.isExtension() ? "[" + field.getFullName() + "]" : field.getJsonName();
+    }
 }

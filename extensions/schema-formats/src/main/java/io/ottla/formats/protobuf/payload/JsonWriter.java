@@ -3,6 +3,7 @@ package io.ottla.formats.protobuf.payload;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.schemas.format.Limits;
@@ -68,8 +69,7 @@ final class JsonWriter {
     private void members(SortedMap<Integer, Occurrences> fields) throws UndecodableException {
         for (Map.Entry<Integer, Occurrences> member : fields.entrySet()) {
             Optional<FieldDescriptor> field = member.getValue().field();
-            name(field.map(known -> known.isExtension() ? "[" + known.getFullName() + "]" : known.getJsonName())
-                    .orElse(member.getKey().toString()));
+            name(field.map(Fields::nameInJson).orElse(member.getKey().toString()));
             if (field.isPresent()) {
                 field(field.get(), member.getValue());
             } else {

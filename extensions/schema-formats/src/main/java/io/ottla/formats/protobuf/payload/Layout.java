@@ -9,6 +9,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The fields and the known extensions of a message, arranged for the search by number. */
 final class Layout {
@@ -92,5 +94,10 @@ final class Layout {
 
     List<FieldDescriptor> required() {
         return required;
+    }
+
+    /** The fields and the known extensions. */
+    Stream<Slot> slots() {
+        return Stream.concat(Stream.of(low).filter(Objects::nonNull), high.values().stream());
     }
 }

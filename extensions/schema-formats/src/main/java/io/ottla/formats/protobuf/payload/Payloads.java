@@ -31,6 +31,12 @@ public final class Payloads {
         return JsonWriter.write(Decoded.of(checked.layout, checked.bytes), layouts);
     }
 
+    /** The full name of the message that {@link #toJson} shows. */
+    public static String messageOf(FileDescriptor file, Layouts layouts, ByteBuffer payload)
+            throws UndecodableException {
+        return checkEither(file, layouts, payload).layout.type().getFullName();
+    }
+
     /** Names both messages if the record fits another one with each count. Nothing in it tells which one was written. */
     public static Optional<String> doubtAbout(FileDescriptor file, Layouts layouts, ByteBuffer payload) {
         try {

@@ -1,5 +1,5 @@
 /**
- * Checks and decodes Protobuf's binary form. It walks the bytes where they lie, since a {@code DynamicMessage} would
+ * Checks, decodes and encodes Protobuf's binary form. It walks the bytes where they lie, since a {@code DynamicMessage} would
  * build each record in memory.
  *
  * <pre>

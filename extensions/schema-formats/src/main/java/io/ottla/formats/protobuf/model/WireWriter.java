@@ -1,37 +1,45 @@
-package io.ottla.formats.protobuf.link;
+package io.ottla.formats.protobuf.model;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
-import io.ottla.formats.protobuf.model.Fields;
 import java.io.ByteArrayOutputStream;
 
 /** Writes fields in Protobuf's binary form. */
-final class WireWriter {
+public final class WireWriter {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    void number(FieldDescriptor field, long bits) {
+    public void number(FieldDescriptor field, long bits) {
+        tag(field.getNumber(), field.getLiteType().getWireType());
+        withoutTag(field, bits);
+    }
+
+    /** Writes a number as a packed list has it. */
+    public void withoutTag(FieldDescriptor field, long bits) {
         int wireType = field.getLiteType().getWireType();
-        tag(field.getNumber(), wireType);
         if (wireType != WireFormat.WIRETYPE_VARINT) {
             int size = wireType == WireFormat.WIRETYPE_FIXED32 ? Integer.SIZE : Long.SIZE;
             for (int shift = 0; shift < size; shift += Byte.SIZE) {
                 out.write((int) (bits >> shift));
             }
         } else if (field.getType() == FieldDescriptor.Type.SINT32 || field.getType() == FieldDescriptor.Type.SINT64) {
-            varint((bits << 1) ^ (bits >> 63));
+            zigzag(bits);
         } else {
             varint(bits);
         }
     }
 
-    void delimited(int number, ByteString bytes) {
+    public void zigzag(long value) {
+        varint((value << 1) ^ (value >> 63));
+    }
+
+    public void delimited(int number, ByteString bytes) {
         tag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
         varint(bytes.size());
         append(bytes);
     }
 
-    WireWriter message(FieldDescriptor field, ByteString fields) {
+    public WireWriter message(FieldDescriptor field, ByteString fields) {
         if (Fields.isDelimited(field)) {
             tag(field.getNumber(), WireFormat.WIRETYPE_START_GROUP);
             append(fields);
@@ -42,11 +50,11 @@ final class WireWriter {
         return this;
     }
 
-    void append(ByteString fields) {
+    public void append(ByteString fields) {
         out.writeBytes(fields.toByteArray());
     }
 
-    ByteString bytes() {
+    public ByteString bytes() {
         return ByteString.copyFrom(out.toByteArray());
     }
 

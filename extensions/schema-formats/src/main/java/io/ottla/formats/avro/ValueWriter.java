@@ -1,0 +1,222 @@
+package io.ottla.formats.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.ottla.formats.encode.Given;
+import io.ottla.formats.json.text.Printing;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.format.UnencodableException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.avro.Schema;
+import org.apache.avro.util.internal.Accessor;
+
+/** Writes one payload from plain JSON, the reverse of {@link ValuePrinter}. A missing field gets its default. */
+final class ValueWriter {
+    /** Defaults may nest, and branches are tried one by one. So the text's length alone does not bound the work. */
+    private static final long STEPS_MIN = 2_000_000;
+
+    private static final int STEPS_A_CHARACTER = 10;
+    private static final int CHARACTERS_A_STEP = 16;
+
+    /** A schema spells a default in its own way: bytes as characters, and without logical types. */
+    private enum Origin {
+        USER,
+        DEFAULT
+    }
+
+    private final Output out = new Output();
+    private final LogicalInput logical = new LogicalInput();
+    private final Map<String, String> types;
+    private long stepsLeft;
+
+    private ValueWriter(Map<String, String> types, long steps) {
+        this.types = types;
+        stepsLeft = steps;
+    }
+
+    static byte[] write(Schema root, String json, Map<String, String> types) throws UnencodableException {
+        Given given = Given.parse(json);
+        ValueWriter writer = new ValueWriter(types, STEPS_MIN + (long) STEPS_A_CHARACTER * json.length());
+        if (root.getType() == Schema.Type.BYTES) {
+            // Confluent's serializers leave out the length here.
+            return writer.bytes(root, given, Origin.USER);
+        }
+        try {
+            writer.value(root, given, Origin.USER);
+            return writer.out.toBytes();
+        } catch (TooLargeException pastLimit) {
+            throw new UnencodableException(pastLimit.getMessage());
+        }
+    }
+
+    private void value(Schema type, Given given, Origin origin) throws UnencodableException {
+        if (given.depth() > Limits.NESTING_MAX) {
+            throw new TooLargeException("it has more than " + Limits.NESTING_MAX + " levels with its defaults");
+        }
+        spend(1L + given.json().size() + given.json().asText().length() / CHARACTERS_A_STEP);
+        switch (type.getType()) {
+            case NULL -> given.require(given.json().isNull(), "null");
+            case BOOLEAN -> out.writeLittleEndian(given.bool() ? 1 : 0, 1);
+            case INT, LONG -> out.writeLong(logical.number(type, given));
+            case FLOAT -> out.writeLittleEndian(given.floatBits(), Float.BYTES);
+            case DOUBLE -> out.writeLittleEndian(given.doubleBits(), Double.BYTES);
+            case STRING -> out.writeWithLength(origin == Origin.USER ? logical.string(type, given) : given.utf8());
+            case BYTES -> out.writeWithLength(bytes(type, given, origin));
+            case FIXED -> out.write(bytes(type, given, origin));
+            case ENUM -> symbol(type, given);
+            case UNION -> union(type, given, origin);
+            case RECORD -> record(type, given, origin);
+            case ARRAY, MAP -> block(type, given, origin);
+        }
+    }
+
+    private void spend(long steps) {
+        stepsLeft -= steps;
+        if (stepsLeft < 0) {
+            throw new TooLargeException(
+                    "its defaults and the search for the branches of its unions take too many steps");
+        }
+    }
+
+    private byte[] bytes(Schema type, Given given, Origin origin) throws UnencodableException {
+        byte[] bytes = origin == Origin.USER
+                ? logical.bytes(type, given)
+                : given.text("a string").getBytes(StandardCharsets.ISO_8859_1);
+        if (type.getType() == Schema.Type.FIXED && bytes.length != type.getFixedSize()) {
+            throw given.refusal("must have " + type.getFixedSize() + " bytes, but has " + bytes.length);
+        }
+        return bytes;
+    }
+
+    private void symbol(Schema type, Given given) throws UnencodableException {
+        if (!given.json().isTextual() || !type.hasEnumSymbol(given.json().textValue())) {
+            throw given.mustBe("one of " + Given.listed(type.getEnumSymbols().stream()));
+        }
+        out.writeLong(type.getEnumOrdinal(given.json().textValue()));
+    }
+
+    private void record(Schema type, Given given, Origin origin) throws UnencodableException {
+        for (String name : given.names()) {
+            if (origin == Origin.USER && type.getField(name) == null) {
+                throw given.member(name)
+                        .isNoFieldOf(type.getName(), type.getFields().stream().map(Schema.Field::name));
+            }
+        }
+        for (Schema.Field field : type.getFields()) {
+            if (given.json().has(field.name())) {
+                value(field.schema(), given.member(field.name()), origin);
+            } else {
+                missing(field, given.member(field.name()));
+            }
+        }
+    }
+
+    /** A field without a default is null, if its type allows that. */
+    private void missing(Schema.Field field, Given place) throws UnencodableException {
+        JsonNode fallback = field.hasDefaultValue() ? Accessor.defaultValue(field) : NullNode.getInstance();
+        try {
+            value(field.schema(), place.replacedBy(fallback), Origin.DEFAULT);
+        } catch (UnencodableException misfit) {
+            throw place.refusal("is missing, and "
+                    + (field.hasDefaultValue() ? "its default does not fit its type" : "has no default"));
+        }
+    }
+
+    private void block(Schema type, Given given, Origin origin) throws UnencodableException {
+        if (!given.json().isEmpty()) {
+            out.writeLong(given.json().size());
+        }
+        if (type.getType() == Schema.Type.ARRAY) {
+            for (Given item : given.items()) {
+                value(type.getElementType(), item, origin);
+            }
+        } else {
+            for (String name : given.names()) {
+                Given member = given.member(name);
+                spend(name.length() / CHARACTERS_A_STEP);
+                out.writeWithLength(member.key().utf8());
+                value(type.getValueType(), member, origin);
+            }
+        }
+        out.writeLong(0);
+    }
+
+    private void union(Schema union, Given given, Origin origin) throws UnencodableException {
+        spend(union.getTypes().size()
+                * (1L + (given.json().isObject() ? given.json().size() : 0)));
+        if (origin == Origin.DEFAULT) {
+            firstFitting(union, union.getTypes().stream().map(List::of).toList(), given, origin);
+            return;
+        }
+        Optional<Schema> stated = statedBranch(union, given);
+        if (stated.isPresent()) {
+            branch(union, stated.get(), given, origin);
+            return;
+        }
+        int start = out.size();
+        try {
+            firstFitting(union, Unions.candidates(union, given.json()), given, origin);
+        } catch (UnencodableException misfit) {
+            // Avro's own JSON names the branch, as in {"string": "text"}.
+            String name = given.json().isObject() && given.json().size() == 1
+                    ? given.json().fieldNames().next()
+                    : "";
+            out.cutTo(start);
+            branch(union, Unions.named(union, name).orElseThrow(() -> misfit), given.member(name), origin);
+        }
+    }
+
+    private Optional<Schema> statedBranch(Schema union, Given given) throws UnencodableException {
+        if (types.isEmpty() || given.json().isNull()) {
+            return Optional.empty();
+        }
+        String pointer = given.pointer();
+        spend(pointer.length() / CHARACTERS_A_STEP);
+        String name = types.get(pointer);
+        return name == null
+                ? Optional.empty()
+                : Optional.of(Unions.named(union, name)
+                        .orElseThrow(() -> given.refusal("is stated to be " + Printing.quoted(name)
+                                + ", but must be one of " + Unions.listed(union.getTypes()))));
+    }
+
+    /** Writes the first branch that fits. Refuses a value that fits two of one group, since readers tell them apart. */
+    private void firstFitting(Schema union, List<List<Schema>> groups, Given given, Origin origin)
+            throws UnencodableException {
+        List<UnencodableException> misfits = new ArrayList<>();
+        for (List<Schema> group : groups) {
+            List<Schema> fitting = new ArrayList<>();
+            for (Schema branch : group) {
+                int start = out.size();
+                try {
+                    branch(union, branch, given, origin);
+                    fitting.add(branch);
+                } catch (UnencodableException misfit) {
+                    spend(misfit.getMessage().length() / CHARACTERS_A_STEP);
+                    out.cutTo(start);
+                    misfits.add(misfit);
+                }
+            }
+            if (fitting.size() > 1) {
+                throw given.refusal("fits each of " + Unions.listed(fitting) + "; name one, as in {\""
+                        + Place.cut(fitting.getFirst().getFullName()) + "\": ...}");
+            }
+            if (fitting.size() == 1) {
+                return;
+            }
+        }
+        throw misfits.isEmpty()
+                ? given.mustBe("one of the types " + Unions.listed(union.getTypes()))
+                : misfits.getFirst();
+    }
+
+    private void branch(Schema union, Schema branch, Given given, Origin origin) throws UnencodableException {
+        out.writeLong(union.getIndexNamed(branch.getFullName()));
+        value(branch, given, origin);
+    }
+}

@@ -1,0 +1,21 @@
+package io.ottla.formats.encode;
+
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.format.UnencodableException;
+import java.nio.ByteBuffer;
+
+/** The last step of each encoder. */
+public final class Encoding {
+    private Encoding() {}
+
+    /** Returns the payload if a topic with full validation would take it. So the decoders' limits hold here too. */
+    public static byte[] checked(ParsedSchema schema, byte[] payload) throws UnencodableException {
+        try {
+            schema.check(ByteBuffer.wrap(payload));
+            return payload;
+        } catch (UndecodableException misfit) {
+            throw new UnencodableException(misfit.getMessage());
+        }
+    }
+}

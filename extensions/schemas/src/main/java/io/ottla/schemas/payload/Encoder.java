@@ -1,0 +1,35 @@
+package io.ottla.schemas.payload;
+
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.UnencodableException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Turns JSON into a key or value as Confluent's serializers write it: the name of the schema, and then the payload. Any
+ * thread may use it.
+ *
+ * @param message one of {@link ParsedSchema#messages}, with or without its package; empty for the first
+ */
+public record Encoder(Framed.Pointer pointer, ParsedSchema schema, Optional<String> message) {
+    public Encoder(int id, ParsedSchema schema, Optional<String> message) {
+        this(new Framed.Id(id), schema, message);
+    }
+
+    public Encoder(int id, ParsedSchema schema) {
+        this(id, schema, Optional.empty());
+    }
+
+    /** @param json one value, as {@link ParsedSchema#toJson} prints it */
+    public byte[] encode(String json) throws UnencodableException {
+        return encode(json, Map.of());
+    }
+
+    /** @param types as {@link ParsedSchema#typesIn} returns them. The encoder's own message counts first */
+    public byte[] encode(String json, Map<String, String> types) throws UnencodableException {
+        Map<String, String> chosen = new HashMap<>(types);
+        message.ifPresent(name -> chosen.put(ParsedSchema.WHOLE, name));
+        return pointer.before(schema.fromJson(json, chosen));
+    }
+}
