@@ -1,5 +1,6 @@
 package io.ottla.controller.configdef;
 
+import io.ottla.controller.image.ConfigResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,12 @@ public final class ConfigDescriptions {
                 sensitive,
                 typeId(key),
                 synonyms);
+    }
+
+    /** Returns a value for the log, which shows no more than DescribeConfigs. Only brokers have secret settings. */
+    public static String withoutSecrets(ConfigResource resource, String name, String value) {
+        boolean isSecret = resource.type() == ConfigResource.Type.BROKER && sensitive(brokerKey(name));
+        return isSecret && value != null ? "[hidden]" : withoutLogin(name, value);
     }
 
     /** Hides the user and password that an address may have. */

@@ -24,7 +24,7 @@ public final class SchemasTopic {
     public static final String NAME = "_schemas";
 
     /** A setting of all brokers, from the topic's deletion to its next creation: its last leader epoch. */
-    static final String DELETED_EPOCH = "ottla.schemas.deleted.epoch";
+    public static final String DELETED_EPOCH = "ottla.schemas.deleted.epoch";
 
     /** Leaves eras for restores and mirrors, whose epochs have at most nine digits. */
     private static final int FIRST_EPOCH_MAX = 900_000_000;

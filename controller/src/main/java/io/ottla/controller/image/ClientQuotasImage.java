@@ -57,7 +57,7 @@ public record ClientQuotasImage(TreePMap<Entity, TreePMap<String, Double>> byEnt
         return byEntity.getOrDefault(entity, TreePMap.empty());
     }
 
-    static Entity entityOf(ClientQuotaRecord record) {
+    public static Entity entityOf(ClientQuotaRecord record) {
         List<Part> parts = new ArrayList<>();
         for (ClientQuotaRecord.EntityData part : record.entity()) {
             parts.add(new Part(part.entityType(), Optional.ofNullable(part.entityName())));

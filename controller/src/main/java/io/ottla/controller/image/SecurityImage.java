@@ -36,7 +36,7 @@ public record SecurityImage(
     /** The stored credential that a user's password is checked against. */
     public record ScramCredential(OctetString salt, OctetString storedKey, OctetString serverKey, int iterations) {
 
-        static ScramCredential of(UserScramCredentialRecord record) {
+        public static ScramCredential of(UserScramCredentialRecord record) {
             return new ScramCredential(
                     OctetString.copyOf(record.salt()),
                     OctetString.copyOf(record.storedKey()),

@@ -15,11 +15,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** A request from inside the broker. It goes straight to the handler, so it needs no login, certificate or right. */
 public final class OwnCall<R> implements Responder<R> {
+    public static final String CLIENT_ID = "ottla-own";
+
+    private static final long NO_CONNECTION = -1;
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final CompletableFuture<R> answer = new CompletableFuture<>();
 
     private OwnCall() {}
+
+    /** Tells if a request comes from inside the broker. The client id would not prove that. */
+    public static boolean made(RequestContext context) {
+        return context.connection().id() == NO_CONNECTION;
+    }
 
     /** Sends a request in the newest version. */
     public static CompletableFuture<ApiMessage> begin(
@@ -39,11 +47,11 @@ public final class OwnCall<R> implements Responder<R> {
     private static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
             ApiHandler<Q, R> handler, String listener, ApiMessage request, Access access, long nowMs) {
         RequestContext context = new RequestContext(
-                new ConnectionInfo(-1, listener, HERE, HERE),
+                new ConnectionInfo(NO_CONNECTION, listener, HERE, HERE),
                 Principal.ANONYMOUS,
                 (short) handler.versions().highest(),
                 0,
-                "ottla-own",
+                CLIENT_ID,
                 0,
                 nowMs,
                 access);

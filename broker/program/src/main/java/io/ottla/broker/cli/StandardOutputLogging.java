@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
+import io.ottla.broker.security.audit.AuditLine;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * <p>SLF4J uses this class only after {@link #use()}, and not if {@code -Dlogback.configurationFile=...} names a file.
  */
 public final class StandardOutputLogging implements SLF4JServiceProvider {
-    /** The audit log of refused requests. It has the same name as in Kafka. */
+    /** The audit log, of refused requests and of changes. It has the same name as in Kafka. */
     static final String AUDIT_LOGGER = "kafka.authorizer.logger";
 
     /** Names a folder for {@link LogFiles}. Set by {@code bin/ottla}. */
@@ -82,6 +83,8 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
         context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         context.getLogger("io.ottla").setLevel(own);
         context.getLogger(AUDIT_LOGGER).setLevel(Level.INFO);
+        // Only a logger that exists can get another level.
+        context.getLogger(AuditLine.LOGGER).setLevel(Level.INFO);
         context.start();
     }
 

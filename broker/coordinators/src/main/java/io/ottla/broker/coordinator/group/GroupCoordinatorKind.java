@@ -16,6 +16,7 @@ import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
 import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -112,7 +113,11 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
 
     @Override
     public void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
-        effects.accept(effect, origin);
+        if (effect instanceof OffsetAudit audit) {
+            audit.lines().forEach(AuditLine::write);
+        } else {
+            effects.accept(effect, origin);
+        }
     }
 
     /** A random id. Its text has the same form as the member ids that Kafka's consumers create. */

@@ -100,6 +100,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand command, long nowMs) {
         return switch (command) {
             case GroupCommand.Request<?> request -> withLosses(decide(request, nowMs), nowMs);
+            case GroupCommand.Audited audited -> OffsetAudit.addTo(decide(audited.request(), nowMs), audited, offsets);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
             case GroupCommand.DropOffsets drop ->

@@ -1,5 +1,7 @@
 package io.ottla.broker.control.link;
 
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.AllocateProducerIds;
@@ -64,7 +66,7 @@ public interface BrokerCommands {
 
         @Override
         public void createTopics(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {
-            controller.submit(command, reply);
+            new AuditedController(controller, Actor.THIS_NODE).submit(command, reply);
         }
 
         @Override
@@ -75,7 +77,7 @@ public interface BrokerCommands {
         @Override
         public void alterConfigs(
                 IncrementalAlterConfigs command, CommandReply<Map<ConfigResource, Optional<ApiError>>> reply) {
-            controller.submit(command, reply);
+            new AuditedController(controller, Actor.THIS_NODE).submit(command, reply);
         }
 
         @Override

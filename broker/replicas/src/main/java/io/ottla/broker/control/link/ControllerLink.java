@@ -5,6 +5,9 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditedController;
+import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.AllocateProducerIds;
@@ -140,7 +143,10 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         PeerCalls way = command instanceof BrokerHeartbeat
                 ? heartbeatPeers
                 : command instanceof CreateTopics ? lanes.of(command) : peers;
-        requests.begin(new CommandRequest<>(way, decided -> own.submit(command, decided), message, reply), timeoutMs);
+        // A controller on another node gets these two as admin requests, and logs them.
+        boolean isAudited = command instanceof CreateTopics || command instanceof IncrementalAlterConfigs;
+        ActiveController here = isAudited ? new AuditedController(own, Actor.THIS_NODE) : own;
+        requests.begin(new CommandRequest<>(way, decided -> here.submit(command, decided), message, reply), timeoutMs);
     }
 
     /**

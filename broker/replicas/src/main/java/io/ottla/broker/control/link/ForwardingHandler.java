@@ -29,7 +29,7 @@ final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implem
     @Override
     public void handle(RequestContext context, Q request, Responder<R> responder) {
         if (handler instanceof SharedHandler<Q, R> shared) {
-            SharedHandler.ControllerPart<Q, R> forController = shared.doOwnPart(request);
+            SharedHandler.ControllerPart<Q, R> forController = shared.doOwnPart(context, request);
             Responder<R> whole = new CompletedAnswer<>(responder, context.access(), forController.complete());
             if (forController.isEmpty()) {
                 handler.handle(context, forController.request(), whole);

@@ -1,6 +1,7 @@
 package io.ottla.broker.control.link;
 
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.wire.io.ApiMessage;
 import java.util.function.UnaryOperator;
 
@@ -13,7 +14,7 @@ public interface SharedHandler<Q extends ApiMessage, R extends ApiMessage> exten
     /**
      * Does what only this broker can do, such as changing its own log levels. Returns what is left for the controller.
      */
-    ControllerPart<Q, R> doOwnPart(Q request);
+    ControllerPart<Q, R> doOwnPart(RequestContext context, Q request);
 
     /**
      * The controller's part of a request.

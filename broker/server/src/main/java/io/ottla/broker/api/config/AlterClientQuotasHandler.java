@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.HostLookup;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.AlterClientQuotas;
@@ -55,12 +56,13 @@ final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequ
                 .toList();
         HostLookup.unknownAmong(
                 hosts(alterations),
-                unknownHosts -> controller.submit(
-                        new AlterClientQuotas(alterations, unknownHosts, request.validateOnly()),
-                        new ControllerAnswer<>(
-                                responder,
-                                AlterClientQuotasHandler::response,
-                                error -> response(allFail(alterations, error)))));
+                unknownHosts -> AuditedController.of(controller, context)
+                        .submit(
+                                new AlterClientQuotas(alterations, unknownHosts, request.validateOnly()),
+                                new ControllerAnswer<>(
+                                        responder,
+                                        AlterClientQuotasHandler::response,
+                                        error -> response(allFail(alterations, error)))));
     }
 
     private static Alteration alteration(AlterClientQuotasRequest.EntryData entry) {

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
@@ -81,9 +82,10 @@ final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, Al
             responder.send(response(request, alteration::result));
             return;
         }
-        controller.submit(
-                new AlterConfigs(changes, request.validateOnly()),
-                alteration.answer(responder, () -> response(request, alteration::result)));
+        AuditedController.of(controller, context)
+                .submit(
+                        new AlterConfigs(changes, request.validateOnly()),
+                        alteration.answer(responder, () -> response(request, alteration::result)));
     }
 
     /** Refuses the resources with an error that can be found without asking the controller. */
@@ -92,7 +94,8 @@ final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, Al
     }
 
     @Override
-    public ControllerPart<AlterConfigsRequest, AlterConfigsResponse> doOwnPart(AlterConfigsRequest request) {
+    public ControllerPart<AlterConfigsRequest, AlterConfigsResponse> doOwnPart(
+            RequestContext context, AlterConfigsRequest request) {
         Alteration<AlterConfigsResource> alteration = settle(request);
         List<AlterConfigsResource> forController = alteration.open();
         return new ControllerPart<>(

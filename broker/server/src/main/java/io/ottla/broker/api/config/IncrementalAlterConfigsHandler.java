@@ -9,6 +9,8 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.observe.logging.LogLevels;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.InvalidConfigException;
@@ -95,27 +97,28 @@ public final class IncrementalAlterConfigsHandler
             RequestContext context,
             IncrementalAlterConfigsRequest request,
             Responder<IncrementalAlterConfigsResponse> responder) {
-        Alteration<AlterConfigsResource> alteration = settle(request);
+        Alteration<AlterConfigsResource> alteration = settle(context, request);
         Map<ConfigResource, Map<String, Change>> changes = alteration.changes(IncrementalAlterConfigsHandler::changes);
         if (changes.isEmpty()) {
             responder.send(response(request, alteration::result));
             return;
         }
-        controller.submit(
-                new IncrementalAlterConfigs(changes, request.validateOnly()),
-                alteration.answer(responder, () -> response(request, alteration::result)));
+        AuditedController.of(controller, context)
+                .submit(
+                        new IncrementalAlterConfigs(changes, request.validateOnly()),
+                        alteration.answer(responder, () -> response(request, alteration::result)));
     }
 
     /**
      * Refuses invalid resources, and changes the levels of loggers unless the request only validates. Returns the
      * results of these resources. The controller decides on all other resources.
      */
-    private Alteration<AlterConfigsResource> settle(IncrementalAlterConfigsRequest request) {
+    private Alteration<AlterConfigsResource> settle(RequestContext context, IncrementalAlterConfigsRequest request) {
         Alteration<AlterConfigsResource> alteration =
                 new Alteration<>(request.resources(), IncrementalAlterConfigsHandler::named, this::refusalOf);
         for (AlterConfigsResource resource : alteration.open()) {
             if (ConfigResource.Type.of(resource.resourceType()) == ConfigResource.Type.BROKER_LOGGER) {
-                alteration.settle(named(resource), loggers.apply(resource, request.validateOnly()));
+                alteration.settle(named(resource), loggers.apply(Actor.of(context), resource, request.validateOnly()));
             }
         }
         return alteration;
@@ -123,8 +126,8 @@ public final class IncrementalAlterConfigsHandler
 
     @Override
     public ControllerPart<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> doOwnPart(
-            IncrementalAlterConfigsRequest request) {
-        Alteration<AlterConfigsResource> alteration = settle(request);
+            RequestContext context, IncrementalAlterConfigsRequest request) {
+        Alteration<AlterConfigsResource> alteration = settle(context, request);
         List<AlterConfigsResource> forController = alteration.open();
         return new ControllerPart<>(
                 new IncrementalAlterConfigsRequest().resources(forController).validateOnly(request.validateOnly()),

@@ -1,7 +1,9 @@
 package io.ottla.broker.api.config;
 
 import io.ottla.broker.observe.logging.LogLevels;
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -17,10 +19,14 @@ record LoggerChange(ConfigOfThisBroker config, LogLevels levels) {
     private static final List<String> VALID_LEVELS = List.of("DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN");
 
     /** Makes the changes, or only checks them. Returns the error; empty when there is none. */
-    Optional<ApiError> apply(AlterConfigsResource resource, boolean validateOnly) {
+    Optional<ApiError> apply(Actor actor, AlterConfigsResource resource, boolean validateOnly) {
         Optional<ApiError> refusal = refusalOf(resource);
         if (refusal.isEmpty() && !validateOnly) {
-            resource.configs().forEach(this::change);
+            for (AlterableConfig entry : resource.configs()) {
+                // The line comes first, since the change may turn the audit log off.
+                audit(actor, resource.resourceName(), entry);
+                change(entry);
+            }
         }
         return refusal;
     }
@@ -64,6 +70,15 @@ record LoggerChange(ConfigOfThisBroker config, LogLevels levels) {
             return invalidRequest("Removing the log level of the root logger is not allowed");
         }
         return Optional.empty();
+    }
+
+    private void audit(Actor actor, String node, AlterableConfig entry) {
+        String from = levels.levels().get(entry.name());
+        String to = Operation.of(entry.configOperation()).orElseThrow() == Operation.SET ? entry.value() : null;
+        if (!from.equals(to)) {
+            actor.changedSetting(new ConfigResource(ConfigResource.Type.BROKER_LOGGER, node), entry.name(), from, to)
+                    .write();
+        }
     }
 
     private void change(AlterableConfig entry) {

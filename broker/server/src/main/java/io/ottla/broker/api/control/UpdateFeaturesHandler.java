@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -54,9 +55,10 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
         List<Update> updates = request.featureUpdates().stream()
                 .map(key -> new Update(key.feature(), key.maxVersionLevel(), type(key, context.apiVersion())))
                 .toList();
-        controller.submit(
-                new UpdateFeatures(updates, request.validateOnly()),
-                new ControllerAnswer<>(responder, done -> done(context, request), error -> failed(error)));
+        AuditedController.of(controller, context)
+                .submit(
+                        new UpdateFeatures(updates, request.validateOnly()),
+                        new ControllerAnswer<>(responder, done -> done(context, request), error -> failed(error)));
     }
 
     private static UpgradeType type(FeatureUpdateKey key, short apiVersion) {

@@ -5,6 +5,8 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -52,7 +54,14 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
                         id -> new DeleteGroupsRequest().groupsNames(List.of(id)),
                         DeleteGroupsHandler::failed),
                 response -> ((DeleteGroupsResponse) response).results().getFirst(),
-                results -> responder.send(new DeleteGroupsResponse().results(results)),
+                results -> {
+                    results.stream()
+                            .filter(result -> result.errorCode() == ErrorCode.NONE.code())
+                            .forEach(result -> new GroupLines(Actor.of(context), result.groupId())
+                                    .deleted()
+                                    .write());
+                    responder.send(new DeleteGroupsResponse().results(results));
+                },
                 responder::fail);
     }
 

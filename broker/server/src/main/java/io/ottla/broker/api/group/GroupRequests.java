@@ -11,6 +11,8 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Repetitions;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.storage.TopicPartition;
@@ -79,6 +81,14 @@ public final class GroupRequests {
     /** Sends a request about one group, whose id may be empty. */
     public <R> void ask(RequestContext context, String groupId, ApiMessage request, Answering<R> answering) {
         coordinators.send(groupId, new GroupCommand.Request<>(caller(context), request), answering);
+    }
+
+    /** Sends a request that changes a group's offsets, as a {@link GroupCommand.Audited}. */
+    <R> void askAudited(
+            RequestContext context, String groupId, ApiMessage request, boolean skipsProgress, Answering<R> answering) {
+        var asked = new GroupCommand.Request<>(caller(context), request);
+        var lines = new GroupLines(Actor.of(context), groupId);
+        coordinators.send(groupId, new GroupCommand.Audited(asked, lines, skipsProgress), answering);
     }
 
     /** Sends a command that only one type of group knows. */

@@ -19,6 +19,7 @@ import io.ottla.wire.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -97,15 +98,29 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 .retentionTimeMs(request.retentionTimeMs())
                 .groupInstanceId(request.groupInstanceId())
                 .topics(known);
-        groups.ask(
-                context,
-                request.groupId(),
-                ofKnown,
-                new GroupRequests.Answering<>(OffsetCommitResponse.class, error -> failed(ofKnown, error), decided -> {
-                    decided.topics()
-                            .forEach(topic -> answer.add(new Topic(topic.name(), topic.topicId()), topic.partitions()));
-                    responder.send(response(answer));
-                }));
+        commit(context, ofKnown, decided -> {
+            decided.topics().forEach(topic -> answer.add(new Topic(topic.name(), topic.topicId()), topic.partitions()));
+            responder.send(response(answer));
+        });
+    }
+
+    private void commit(RequestContext context, OffsetCommitRequest request, Consumer<OffsetCommitResponse> then) {
+        String groupId = request.groupId();
+        if (request.generationIdOrMemberEpoch() >= 0) {
+            groups.ask(context, groupId, request, answering(request, then));
+        } else {
+            OutsideCommits commits = OutsideCommits.of(context);
+            groups.askAudited(
+                    context, groupId, request, commits.isRoutine(context, groupId), answering(request, decided -> {
+                        commits.note(groupId, decided);
+                        then.accept(decided);
+                    }));
+        }
+    }
+
+    private static GroupRequests.Answering<OffsetCommitResponse> answering(
+            OffsetCommitRequest request, Consumer<OffsetCommitResponse> then) {
+        return new GroupRequests.Answering<>(OffsetCommitResponse.class, error -> failed(request, error), then);
     }
 
     @Override

@@ -74,10 +74,11 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, Offse
                 known.add(new OffsetDeleteRequestTopic().name(topic.name()).partitions(there));
             }
         }
-        groups.ask(
+        groups.askAudited(
                 context,
                 request.groupId(),
                 new OffsetDeleteRequest().groupId(request.groupId()).topics(known),
+                false,
                 new GroupRequests.Answering<>(
                         OffsetDeleteResponse.class,
                         OffsetDeleteHandler::failed,

@@ -11,6 +11,7 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.shard.Gather;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.SchemasTopic;
@@ -44,7 +45,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     private final Partitions partitions;
     private final LogStarts starts;
 
-    private record Item(TopicPartition partition, long offset) {}
+    private record Item(TopicPartition partition, long offset, Actor actor) {}
 
     public DeleteRecordsHandler(Partitions partitions, LogStarts starts) {
         this.partitions = partitions;
@@ -53,7 +54,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 partitions,
                 Item::partition,
                 (partition, item, turn) -> {
-                    DeletedRecords answer = delete(partition, item.offset());
+                    DeletedRecords answer = delete(partition, item.offset(), item.actor());
                     partitions.tableOf(partition.name()).touch(partition, turn);
                     starts.note(partition);
                     return answer;
@@ -61,7 +62,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 DeletedRecords::failed);
     }
 
-    private static DeletedRecords delete(Partition partition, long upTo) {
+    private static DeletedRecords delete(Partition partition, long upTo, Actor actor) {
         if (InternalTopics.contains(partition.name().topic())) {
             return DeletedRecords.failed(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
@@ -76,8 +77,17 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return DeletedRecords.failed(ErrorCode.POLICY_VIOLATION);
         }
         long offset = upTo == HIGH_WATERMARK ? partition.highWatermark() : upTo;
+        long from = partition.log().logStartOffset();
         if (offset < 0 || !partition.log().advanceLogStartOffset(offset)) {
             return DeletedRecords.failed(ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        if (offset > from) {
+            actor.did("records-deleted")
+                    .with("topic", partition.name().topic())
+                    .with("partition", partition.name().partition())
+                    .with("from", from)
+                    .with("to", offset)
+                    .write();
         }
         return new DeletedRecords(ErrorCode.NONE, partition.lowWatermark(), offset);
     }
@@ -103,10 +113,12 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     @Override
     public void handle(
             RequestContext context, DeleteRecordsRequest request, Responder<DeleteRecordsResponse> responder) {
+        Actor actor = Actor.of(context);
         List<Item> items = new ArrayList<>();
         for (DeleteRecordsTopic topic : request.topics()) {
             for (DeleteRecordsPartition partition : topic.partitions()) {
-                items.add(new Item(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset()));
+                items.add(new Item(
+                        new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset(), actor));
             }
         }
         query.start(

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.AlterUserScramCredentials;
@@ -54,12 +55,13 @@ final class AlterUserScramCredentialsHandler
             AlterUserScramCredentialsRequest request,
             Responder<AlterUserScramCredentialsResponse> responder) {
         List<Change> changes = changes(request);
-        controller.submit(
-                new AlterUserScramCredentials(changes),
-                new ControllerAnswer<>(
-                        responder,
-                        AlterUserScramCredentialsHandler::response,
-                        error -> response(allFail(changes, error))));
+        AuditedController.of(controller, context)
+                .submit(
+                        new AlterUserScramCredentials(changes),
+                        new ControllerAnswer<>(
+                                responder,
+                                AlterUserScramCredentialsHandler::response,
+                                error -> response(allFail(changes, error))));
     }
 
     private static List<Change> changes(AlterUserScramCredentialsRequest request) {

@@ -5,6 +5,9 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AclLines;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclStore;
@@ -61,15 +64,16 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
                 request.creations().stream().map(CreateAclsHandler::acl).toList();
         Optional<AclStore> own = context.access().ownAcls();
         if (own.isPresent()) {
-            responder.send(response(own.get().create(acls)));
+            responder.send(response(new AclLines(Actor.of(context)).createIn(own.get(), acls)));
             return;
         }
-        controller.submit(
-                new CreateAcls(acls),
-                new ControllerAnswer<>(
-                        responder,
-                        CreateAclsHandler::response,
-                        error -> allFailed(request, error.code(), error.message())));
+        AuditedController.of(controller, context)
+                .submit(
+                        new CreateAcls(acls),
+                        new ControllerAnswer<>(
+                                responder,
+                                CreateAclsHandler::response,
+                                error -> allFailed(request, error.code(), error.message())));
     }
 
     private static Acl acl(AclCreation creation) {

@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -71,12 +72,13 @@ final class CreateDelegationTokenHandler
                         .map(renewer -> principal(renewer).toString())
                         .toList(),
                 request.maxLifetimeMs());
-        controller.submit(
-                command,
-                new ControllerAnswer<>(
-                        responder,
-                        created -> created(context, request, created),
-                        error -> failed(context, request, error.code())));
+        AuditedController.of(controller, context)
+                .submit(
+                        command,
+                        new ControllerAnswer<>(
+                                responder,
+                                created -> created(context, request, created),
+                                error -> failed(context, request, error.code())));
     }
 
     private static Principal principal(CreateDelegationTokenRequest.CreatableRenewers renewer) {

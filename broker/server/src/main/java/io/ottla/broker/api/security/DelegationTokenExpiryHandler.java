@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.decide.Command;
 import io.ottla.wire.api.ErrorCode;
@@ -37,12 +38,13 @@ abstract class DelegationTokenExpiryHandler<Q extends ApiMessage, R extends ApiM
 
     @Override
     public void handle(RequestContext context, Q request, Responder<R> responder) {
-        controller.submit(
-                command(request, context.principal().toString()),
-                new ControllerAnswer<>(
-                        responder,
-                        expiryMs -> response(ErrorCode.NONE, expiryMs),
-                        error -> response(error.code(), TokenRequests.NO_TIME)));
+        AuditedController.of(controller, context)
+                .submit(
+                        command(request, context.principal().toString()),
+                        new ControllerAnswer<>(
+                                responder,
+                                expiryMs -> response(ErrorCode.NONE, expiryMs),
+                                error -> response(error.code(), TokenRequests.NO_TIME)));
     }
 
     @Override

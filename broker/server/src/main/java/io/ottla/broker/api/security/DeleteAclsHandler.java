@@ -5,6 +5,9 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AclLines;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclFilter;
@@ -68,18 +71,19 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
                 request.filters().stream().map(DeleteAclsHandler::filter).toList();
         Optional<AclStore> own = context.access().ownAcls();
         if (own.isPresent()) {
+            var deletions = new AclLines(Actor.of(context)).deleteIn(own.get(), filters);
             responder.send(new DeleteAclsResponse()
-                    .filterResults(own.get().delete(filters).stream()
-                            .map(DeleteAclsHandler::result)
-                            .toList()));
+                    .filterResults(
+                            deletions.stream().map(DeleteAclsHandler::result).toList()));
             return;
         }
-        controller.submit(
-                new DeleteAcls(filters),
-                new ControllerAnswer<>(
-                        responder,
-                        DeleteAclsHandler::response,
-                        error -> allFailed(request, error.code(), error.message())));
+        AuditedController.of(controller, context)
+                .submit(
+                        new DeleteAcls(filters),
+                        new ControllerAnswer<>(
+                                responder,
+                                DeleteAclsHandler::response,
+                                error -> allFailed(request, error.code(), error.message())));
     }
 
     private static AclFilter filter(DeleteAclsFilter filter) {

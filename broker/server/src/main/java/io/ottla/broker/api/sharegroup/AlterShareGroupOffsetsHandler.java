@@ -6,6 +6,8 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
@@ -17,7 +19,9 @@ import io.ottla.wire.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffse
 import io.ottla.wire.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * AlterShareGroupOffsets, version 0: sets the start offsets of a share group without members, which forgets its
@@ -73,7 +77,30 @@ record AlterShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol protoco
                 request.groupId(),
                 request,
                 new GroupRequests.Answering<>(
-                        AlterShareGroupOffsetsResponse.class, error -> failed(error), responder::send));
+                        AlterShareGroupOffsetsResponse.class, error -> failed(error), response -> {
+                            if (response.errorCode() == ErrorCode.NONE.code()) {
+                                audit(new GroupLines(Actor.of(context), request.groupId()), request, response);
+                            }
+                            responder.send(response);
+                        }));
+    }
+
+    /** The response has the order of the request. Even the same offset is a change, since it forgets deliveries. */
+    private static void audit(
+            GroupLines lines, AlterShareGroupOffsetsRequest request, AlterShareGroupOffsetsResponse response) {
+        var answers = response.responses().iterator();
+        for (var topic : request.topics()) {
+            var results = answers.next().partitions().iterator();
+            Map<Integer, Long> starts = new TreeMap<>();
+            for (var partition : topic.partitions()) {
+                if (results.next().errorCode() == ErrorCode.NONE.code()) {
+                    starts.put(partition.partitionIndex(), partition.startOffset());
+                }
+            }
+            if (!starts.isEmpty()) {
+                lines.offsetsSet(topic.topicName(), Map.of(), starts).write();
+            }
+        }
     }
 
     @Override

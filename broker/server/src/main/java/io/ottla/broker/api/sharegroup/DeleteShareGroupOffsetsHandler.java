@@ -6,6 +6,8 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
@@ -16,6 +18,7 @@ import io.ottla.wire.message.DeleteShareGroupOffsetsResponse;
 import io.ottla.wire.message.DeleteShareGroupOffsetsResponse.DeleteShareGroupOffsetsResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,7 +70,19 @@ record DeleteShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol protoc
                 request.groupId(),
                 request,
                 new GroupRequests.Answering<>(
-                        DeleteShareGroupOffsetsResponse.class, error -> failed(error), responder::send));
+                        DeleteShareGroupOffsetsResponse.class, error -> failed(error), response -> {
+                            audit(new GroupLines(Actor.of(context), request.groupId()), response);
+                            responder.send(response);
+                        }));
+    }
+
+    private static void audit(GroupLines lines, DeleteShareGroupOffsetsResponse response) {
+        response.responses().stream()
+                .filter(topic ->
+                        response.errorCode() == ErrorCode.NONE.code() && topic.errorCode() == ErrorCode.NONE.code())
+                .map(DeleteShareGroupOffsetsResponseTopic::topicName)
+                .distinct()
+                .forEach(topic -> lines.offsetsDeleted(topic, Map.of()).write());
     }
 
     @Override

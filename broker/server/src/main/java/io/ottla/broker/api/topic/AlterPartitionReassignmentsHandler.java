@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -64,10 +65,11 @@ final class AlterPartitionReassignmentsHandler
                         topic.name(), partition.partitionIndex(), Optional.ofNullable(partition.replicas())));
             }
         }
-        controller.submit(
-                new AlterPartitionReassignments(targets, request.allowReplicationFactorChange()),
-                new ControllerAnswer<>(
-                        responder, outcomes -> response(request, outcomes), error -> refused(request, error)));
+        AuditedController.of(controller, context)
+                .submit(
+                        new AlterPartitionReassignments(targets, request.allowReplicationFactorChange()),
+                        new ControllerAnswer<>(
+                                responder, outcomes -> response(request, outcomes), error -> refused(request, error)));
     }
 
     private static AlterPartitionReassignmentsResponse response(

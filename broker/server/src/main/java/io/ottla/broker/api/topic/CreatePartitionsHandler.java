@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -77,12 +78,13 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
         var metered = new MeteredMutation<>(
                 new CreatePartitions(wanted, request.validateOnly(), GrowthField.isIn(request)),
                 quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
-        controller.submit(
-                metered,
-                metered.answer(
-                        responder,
-                        outcomes -> response(refused, outcomes),
-                        error -> response(refused, allRefused(wanted, error))));
+        AuditedController.of(controller, context)
+                .submit(
+                        metered,
+                        metered.answer(
+                                responder,
+                                outcomes -> response(refused, outcomes),
+                                error -> response(refused, allRefused(wanted, error))));
     }
 
     @Override

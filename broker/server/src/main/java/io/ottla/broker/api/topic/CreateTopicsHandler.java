@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -125,12 +126,13 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 ? restore.get().command(wanted.getFirst(), request.validateOnly())
                 : new CreateTopics(wanted, request.validateOnly());
         var metered = new MeteredMutation<>(command, quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
-        controller.submit(
-                metered,
-                metered.answer(
-                        responder,
-                        outcomes -> response(refused, outcomes),
-                        error -> allRefused(refused, wanted, error)));
+        AuditedController.of(controller, context)
+                .submit(
+                        metered,
+                        metered.answer(
+                                responder,
+                                outcomes -> response(refused, outcomes),
+                                error -> allRefused(refused, wanted, error)));
     }
 
     @Override

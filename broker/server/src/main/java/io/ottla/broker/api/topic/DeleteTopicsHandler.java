@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -77,12 +78,13 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         Targets targets = Targets.of(request);
         var metered = new MeteredMutation<>(
                 new DeleteTopics(targets.valid()), quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
-        controller.submit(
-                metered,
-                metered.answer(
-                        responder,
-                        outcomes -> response(targets.refused(), outcomes),
-                        error -> allFailed(request, error)));
+        AuditedController.of(controller, context)
+                .submit(
+                        metered,
+                        metered.answer(
+                                responder,
+                                outcomes -> response(targets.refused(), outcomes),
+                                error -> allFailed(request, error)));
     }
 
     @Override

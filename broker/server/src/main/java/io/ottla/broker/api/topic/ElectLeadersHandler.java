@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.AuditedController;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -68,10 +69,11 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, Elect
                 .map(topics -> topics.stream()
                         .map(topic -> new Wanted(topic.topic(), topic.partitions()))
                         .toList());
-        controller.submit(
-                new ElectLeaders(kind.get(), wanted),
-                new ControllerAnswer<>(
-                        responder, ElectLeadersHandler::response, error -> refused(context, request, error)));
+        AuditedController.of(controller, context)
+                .submit(
+                        new ElectLeaders(kind.get(), wanted),
+                        new ControllerAnswer<>(
+                                responder, ElectLeadersHandler::response, error -> refused(context, request, error)));
     }
 
     private static Optional<Kind> kind(ElectLeadersRequest request) {

@@ -58,7 +58,7 @@ class SharedConfigsTest {
     /** Handles the request in two steps, first on the broker, then on the active controller. */
     private static <Q extends ApiMessage, R extends ApiMessage> R callBoth(
             SharedHandler<Q, R> broker, ApiHandler<Q, R> controller, Q request, Calls.ResponseReader<R> reader) {
-        SharedHandler.ControllerPart<Q, R> forController = broker.doOwnPart(request);
+        SharedHandler.ControllerPart<Q, R> forController = broker.doOwnPart(Calls.context(VERSION), request);
         return forController.complete().apply(Calls.call(controller, VERSION, forController.request(), reader));
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.part;
 
+import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -32,6 +33,13 @@ public sealed interface GroupCommand {
      */
     record ClusterChanged(ClusterImage image, Optional<ImageDelta> delta, BrokerConfigs configs)
             implements GroupCommand {}
+
+    /**
+     * An OffsetCommit or OffsetDelete whose changes go to the audit log.
+     *
+     * @param skipsProgress leaves out the offsets that move forward
+     */
+    record Audited(Request<?> request, GroupLines lines, boolean skipsProgress) implements GroupCommand {}
 
     /** Deletes all offsets of a group, even while it has members. Only the control for tests asks for that. */
     record DropOffsets(String groupId) implements GroupCommand {}

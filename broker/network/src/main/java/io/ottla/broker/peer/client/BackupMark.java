@@ -1,0 +1,46 @@
+package io.ottla.broker.peer.client;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The note that a backup leaves in its cluster. It is the metadata of each offset that the backup commits for {@link
+ * #GROUP}, such as {@code point.ms=1700000000000 max.age.ms=3600000}. Readers ignore further words.
+ *
+ * @param pointMs the time of a complete point
+ * @param maxAgeMs the age above which the point is too old, or {@link #NO_LIMIT}
+ */
+public record BackupMark(long pointMs, long maxAgeMs) {
+    public static final String GROUP = "ottla-backup";
+    public static final long NO_LIMIT = 0;
+
+    private static final Pattern TEXT = Pattern.compile("point\\.ms=(\\d{1,18}) max\\.age\\.ms=(\\d{1,18})(?: .*)?");
+
+    /** Returns the mark of the latest point among the offsets of {@link #GROUP}. Other metadata is skipped. */
+    public static Optional<BackupMark> newest(Stream<GroupOffsets.Offset> offsets) {
+        return offsets.map(offset -> TEXT.matcher(String.valueOf(offset.metadata())))
+                .filter(Matcher::matches)
+                .map(text -> new BackupMark(Long.parseLong(text.group(1)), Long.parseLong(text.group(2))))
+                .max(Comparator.comparingLong(BackupMark::pointMs));
+    }
+
+    public String metadata() {
+        return "point.ms=" + pointMs + " max.age.ms=" + maxAgeMs;
+    }
+
+    /** Returns 0 for a point from the future, since the backup has another clock. */
+    public long ageMs(long nowMs) {
+        return Math.max(0, nowMs - pointMs);
+    }
+
+    public boolean hasLimit() {
+        return maxAgeMs != NO_LIMIT;
+    }
+
+    public boolean isTooOld(long nowMs) {
+        return hasLimit() && ageMs(nowMs) > maxAgeMs;
+    }
+}
