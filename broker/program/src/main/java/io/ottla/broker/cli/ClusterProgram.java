@@ -38,7 +38,6 @@ final class ClusterProgram extends Command {
     private static final int NODES_MAX = 9;
     private static final int PORT = 9092;
     private static final String SECURE = "--secure";
-    private static final String CONSOLE_WRITES = "--console-writes";
     private static final String TEST = "--test";
     private static final int PORT_MAX = 65_535;
 
@@ -79,15 +78,9 @@ final class ClusterProgram extends Command {
                 "PORT",
                 Integer.class,
                 "Serves the metrics of the first node at this port, and those of the others at the ports after it."));
-        cluster.addOption(option(
-                "--console",
-                "PORT",
-                Integer.class,
-                "Serves the console of the first node at this port, and those of the others at the ports after it."
-                        + " Does not work with --secure."));
-        cluster.addOption(OptionSpec.builder(CONSOLE_WRITES)
-                .description("With --console: lets its users create topics, change settings and reset offsets.")
-                .build());
+        cluster.addOption(ConsoleOption.spec("Serves a console at each node, from port 9405 or from this port on."
+                + " Does not work with --secure."));
+        cluster.addOption(ConsoleOption.writesSpec());
         cluster.addOption(
                 SchemasOption.spec("Serves a schema registry at each node, from port 8081 or from this port on."
                         + " Does not work with --secure."));
@@ -120,7 +113,7 @@ final class ClusterProgram extends Command {
     int execute(ParseResult parsed) throws InterruptedException {
         try {
             LocalCluster cluster = cluster(parsed);
-            if (parsed.hasMatchedOption(CONSOLE_WRITES)) {
+            if (parsed.hasMatchedOption(ConsoleOption.WRITES)) {
                 cluster.allowChanges();
             }
             boolean replacesLost = parsed.hasMatchedOption(LocalCluster.REPLACE_LOST);
@@ -145,10 +138,10 @@ final class ClusterProgram extends Command {
         Map<String, Integer> firstPorts = new TreeMap<>();
         CommandLineModel.value(parsed, "--metrics", Integer.class)
                 .ifPresent(first -> firstPorts.put(LocalCluster.METRICS, first));
-        CommandLineModel.value(parsed, "--console", Integer.class)
+        CommandLineModel.value(parsed, ConsoleOption.NAME, Integer.class)
                 .ifPresent(first -> firstPorts.put(LocalCluster.CONSOLE, first));
         boolean isSecure = parsed.hasMatchedOption(SECURE);
-        for (String option : List.of("--console", SchemasOption.NAME)) {
+        for (String option : List.of(ConsoleOption.NAME, SchemasOption.NAME)) {
             if (isSecure && parsed.hasMatchedOption(option)) {
                 throw new SettingsException(option + " does not work with " + SECURE
                         + ", whose clients need a certificate; use one of the two options");

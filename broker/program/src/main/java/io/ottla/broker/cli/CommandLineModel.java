@@ -80,6 +80,8 @@ final class CommandLineModel {
                 .type(Endpoint.class)
                 .converters(CommandLineModel::endpoint)
                 .build());
+        start.addOption(ConsoleOption.spec("Serves the web console at http://localhost:9405, or at this port."));
+        start.addOption(ConsoleOption.writesSpec());
         start.addOption(SchemasOption.spec("Serves a schema registry at http://localhost:8081, or at this port."));
         start.addOption(option(
                         "--set",
@@ -139,6 +141,10 @@ final class CommandLineModel {
             return new Request.Wrong("--set needs a key, as in --set num.partitions=3; see 'ottla start --help'");
         }
         value(parsed, SchemasOption.NAME, Integer.class).ifPresent(port -> SchemasOption.addTo(set, port));
+        value(parsed, ConsoleOption.NAME, Integer.class).ifPresent(port -> ConsoleOption.addTo(set, port));
+        if (parsed.hasMatchedOption(ConsoleOption.WRITES)) {
+            ConsoleOption.allowWrites(set);
+        }
         return new Request.Start(
                 new StartOptions(
                         value(parsed, "--config", Path.class),

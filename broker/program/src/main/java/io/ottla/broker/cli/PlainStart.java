@@ -3,9 +3,11 @@ package io.ottla.broker.cli;
 import io.ottla.broker.config.Endpoint;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Parses the usual command lines without picocli. Loading picocli would take a third of the broker's start time.
@@ -17,7 +19,7 @@ final class PlainStart {
     private Path environment;
     private Path data;
     private Endpoint listen;
-    private boolean hasSchemas;
+    private final Set<String> flags = new HashSet<>();
     private final Map<String, String> set = new LinkedHashMap<>();
 
     private PlainStart() {}
@@ -46,9 +48,12 @@ final class PlainStart {
         int next = 1;
         while (next < args.length) {
             String option = args[next++];
-            if (option.equals(SchemasOption.NAME) && !hasSchemas) {
-                hasSchemas = true;
+            if (option.equals(SchemasOption.NAME) && flags.add(option)) {
                 SchemasOption.addTo(set, SchemasOption.USUAL_PORT);
+            } else if (option.equals(ConsoleOption.NAME) && flags.add(option)) {
+                ConsoleOption.addTo(set, ConsoleOption.USUAL_PORT);
+            } else if (option.equals(ConsoleOption.WRITES) && flags.add(option)) {
+                ConsoleOption.allowWrites(set);
             } else if (next == args.length || !isPlain(args[next]) || !take(option, args[next++])) {
                 return false;
             }

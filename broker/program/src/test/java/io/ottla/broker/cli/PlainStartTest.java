@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +15,8 @@ class PlainStartTest {
                 "start",
                 "start --config server.properties",
                 "start --schemas",
+                "start --console --console-writes --schemas",
+                "start --console --set ottla.console.listener=:1",
                 "start --schemas --data /data",
                 "start --set ottla.schemas.listener=:1 --schemas",
                 "start --schemas --set ottla.schemas.listener=:1",
@@ -45,6 +48,8 @@ class PlainStartTest {
                 "start --listen localhost:65536",
                 "start --port 1",
                 "start --schemas 18081",
+                "start --console 19405",
+                "start --console --console",
                 "start --schemas 18081 --data /data",
                 "start --schemas --schemas",
                 "start --data --schemas",
@@ -57,5 +62,12 @@ class PlainStartTest {
             })
     void otherCommandLinesAreLeftToPicocli(String line) {
         assertThat(PlainStart.parse(line.split(" ", -1))).isEmpty();
+    }
+
+    @Test
+    void theConsoleListensOnlyOnThisMachine() {
+        assertThat(PlainStart.parse(
+                        "start", "--set", "ottla.console.listener=localhost:7", "--set", "ottla.console.writes=all"))
+                .contains(new CommandLineModel().parse("start", "--console", "7", "--console-writes"));
     }
 }
