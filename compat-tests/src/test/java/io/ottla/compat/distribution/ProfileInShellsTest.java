@@ -113,6 +113,8 @@ class ProfileInShellsTest {
     @Test
     void toolsAndCommandsLogInByTheProfile() throws IOException {
         assertThat(shell("ottla topics --list")).contains("orders");
+        assertThat(shell("ottla topics --list --json")).contains("{\"name\":\"orders\",");
+        assertThat(shell("ottla groups --json --list")).startsWith("{\"groups\":[");
         assertThat(shell("ottla balance --json")).startsWith("{\"state\":\"planned\"");
         assertThat(shell("ottla check --json"))
                 .isEqualTo("{\"address\":\"" + address + "\",\"ready\":true,\"reason\":null}\n");

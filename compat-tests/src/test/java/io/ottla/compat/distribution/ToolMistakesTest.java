@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ToolMistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        topics --list --json --bootstrap-server @                   | have no --json
+        configs --describe --json --bootstrap-server @              | have no --json
         topics --list --bootstrap-server localhost                  | is not HOST:PORT
         demo --bootstrap=@,localhost:65536                          | is not HOST:PORT
         groups --list --wrong --bootstrap-server @                  | wrong is not a recognized option

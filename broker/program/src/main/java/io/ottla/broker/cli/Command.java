@@ -41,6 +41,7 @@ abstract class Command {
     int run(String... args) {
         CommandSpec command = spec(args[0]).addOption(CommandLineModel.helpOption());
         CommandLine parser = new CommandLine(CommandSpec.create().name("ottla").addSubcommand(args[0], command));
+        parser.setExpandAtFiles(command.parser().expandAtFiles());
         try {
             ParseResult parsed = parser.parseArgs(args);
             if (parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {

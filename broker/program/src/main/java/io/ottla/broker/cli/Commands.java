@@ -20,6 +20,7 @@ public final class Commands {
             case "certificates" -> new CertificatesProgram(System.getProperty("ottla.machine", ""), out, err).run(args);
             case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
+            case "groups" -> new GroupsProgram(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);
             case "mirror" -> new MirrorProgram(out, err).run(args);
             case "move-check" -> new MoveCheckProgram(out, err).run(args);
@@ -30,6 +31,7 @@ public final class Commands {
             case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
             case "salvage" -> new SalvageProgram(out, err).run(args);
             case "status" -> new StatusProgram(out, err).run(args);
+            case "topics" -> new TopicsProgram(out, err).run(args);
             case "version" -> new VersionProgram(out, err).run(args);
             case "__names" -> new NamesProgram(out, err).run(args);
             default -> {

@@ -70,17 +70,22 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
      * @param requireStable makes an offset in an open transaction an error
      */
     public Reply<List<Offset>> read(boolean requireStable) throws IOException {
-        List<String> ids = List.of(groupId);
-        var groups = isShare
-                ? in(brokers.ask(coordinator, starts(ids), DescribeShareGroupOffsetsResponse.class))
-                : in(brokers.ask(coordinator, commits(ids).requireStable(requireStable), OffsetFetchResponse.class));
-        Reply<List<Row>> rows = groups.get(groupId);
+        Reply<List<Row>> rows = rows(requireStable);
         Reply<?> outcome = Stream.<Reply<?>>concat(
                         Stream.of(rows), rows.value().stream().map(Row::outcome))
                 .filter(each -> !each.isOk())
                 .findFirst()
                 .orElse(rows);
         return new Reply<>(rows.value().stream().map(Row::offset).toList(), outcome.error(), outcome.reason());
+    }
+
+    /** Like {@link #read}, but each partition has an outcome of its own. */
+    public Reply<List<Row>> rows(boolean requireStable) throws IOException {
+        List<String> ids = List.of(groupId);
+        var groups = isShare
+                ? in(brokers.ask(coordinator, starts(ids), DescribeShareGroupOffsetsResponse.class))
+                : in(brokers.ask(coordinator, commits(ids).requireStable(requireStable), OffsetFetchResponse.class));
+        return groups.get(groupId);
     }
 
     /** The request for all committed offsets of these groups. */

@@ -1,0 +1,161 @@
+package io.ottla.broker.cli.listing;
+
+import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The results of {@code ottla groups --json}, for groups of all types. For use by one thread. */
+public final class GroupListing {
+    private final BrokerCalls brokers;
+    private final MetadataResponse cluster;
+    private final Map<TopicPartition, MetadataResponsePartition> partitions;
+    private final Map<Uuid, String> topicNames = new HashMap<>();
+
+    /** A group, and the broker that has listed it. */
+    public record Found(Groups.Listed group, int coordinator) {}
+
+    public GroupListing(BrokerCalls brokers) throws IOException {
+        this.brokers = brokers;
+        this.cluster = Topics.all(brokers);
+        this.partitions = Topics.partitions(cluster);
+        cluster.topics().forEach(topic -> topicNames.put(topic.topicId(), topic.name()));
+    }
+
+    /** Returns all groups that the user may see, by name. */
+    public Collection<Found> all() throws IOException {
+        if (partitions.entrySet().stream()
+                .anyMatch(each -> each.getKey().topic().equals("__consumer_offsets")
+                        && each.getValue().leaderId() < 0)) {
+            throw new IOException("some groups have no coordinator; 'ottla status' tells why");
+        }
+        Map<String, Found> groups = new TreeMap<>();
+        for (var broker : cluster.brokers()) {
+            listedBy(broker.nodeId()).forEach(found -> groups.put(found.group().id(), found));
+        }
+        return groups.values();
+    }
+
+    /** Asks only the coordinators of these groups, so other brokers may be away. */
+    public Collection<Found> named(List<String> ids) throws IOException {
+        List<Found> groups = new ArrayList<>();
+        for (String id : new TreeSet<>(ids)) {
+            groups.add(listedBy(valueOf(Groups.coordinatorOf(brokers, id), id))
+                    .filter(found -> found.group().id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException(
+                            "there is no group '" + id + "'; 'ottla groups --list --json' shows the groups")));
+        }
+        return groups;
+    }
+
+    private Stream<Found> listedBy(int broker) throws IOException {
+        return Groups.list(brokers, broker)
+                .orThrow(reply -> "broker " + broker + " cannot list its groups: " + reply.reason())
+                .stream()
+                .map(group -> new Found(group, broker));
+    }
+
+    public JsonObject list(Collection<Found> groups) {
+        return new JsonObject().put("groups", groups, GroupListing::head);
+    }
+
+    public JsonObject describe(Collection<Found> groups) throws IOException {
+        List<JsonObject> described = new ArrayList<>();
+        for (Found found : groups) {
+            Map<TopicPartition, GroupOffsets.Row> offsets = offsets(found);
+            Map<TopicPartition, Long> ends = ends(offsets.keySet());
+            described.add(head(found)
+                    .put("members", members(found), GroupListing::member)
+                    .put(
+                            "offsets",
+                            offsets.keySet(),
+                            name -> position(found, name, offsets.get(name), ends.getOrDefault(name, -1L))));
+        }
+        return new JsonObject().put("groups", described, group -> group);
+    }
+
+    private List<GroupMembers.Member> members(Found found) throws IOException {
+        String id = found.group().id();
+        var replies = new GroupMembers(brokers, found.coordinator(), ConsumerMetadata::assignment)
+                .describe(found.group().type(), List.of(id));
+        return valueOf(replies.getFirst(), id).members();
+    }
+
+    private Map<TopicPartition, GroupOffsets.Row> offsets(Found found) throws IOException {
+        String id = found.group().id();
+        var group =
+                new GroupOffsets(brokers, found.coordinator(), id, found.group().isShare());
+        Map<TopicPartition, GroupOffsets.Row> offsets = new TreeMap<>();
+        for (GroupOffsets.Row row : valueOf(group.rows(false), id)) {
+            row.offset()
+                    .named(topicNames::get)
+                    .filter(partitions::containsKey)
+                    .ifPresent(name -> offsets.put(name, row));
+        }
+        return offsets;
+    }
+
+    private Map<TopicPartition, Long> ends(Set<TopicPartition> names) throws IOException {
+        Map<Integer, List<TopicPartition>> byLeader = names.stream()
+                .filter(name -> partitions.get(name).leaderId() >= 0)
+                .collect(Collectors.groupingBy(name -> partitions.get(name).leaderId()));
+        return PartitionReads.offsets(brokers, byLeader, PartitionReads.LATEST);
+    }
+
+    private static <T> T valueOf(Reply<T> reply, String groupId) throws IOException {
+        return reply.orThrow(refused -> "cannot describe the group '" + groupId + "': " + refused.reason());
+    }
+
+    /** Brokers before Kafka 3.8 name no type. */
+    private static JsonObject head(Found found) {
+        Groups.Listed group = found.group();
+        return new JsonObject()
+                .put("name", group.id())
+                .put("type", group.type().isEmpty() ? "classic" : group.type().toLowerCase(Locale.ROOT))
+                .put("state", group.state())
+                .put("coordinator", found.coordinator());
+    }
+
+    private static JsonObject member(GroupMembers.Member member) {
+        return new JsonObject()
+                .put("id", member.id())
+                .put("client", member.clientId())
+                .put("host", member.host())
+                .put("partitions", new TreeSet<>(member.partitions()), GroupListing::partition);
+    }
+
+    private static JsonObject position(Found found, TopicPartition name, GroupOffsets.Row row, long endOffset) {
+        long next = row.offset().next();
+        long unread = next < 0 || endOffset < 0 ? -1 : Math.max(0, endOffset - next);
+        return partition(name)
+                .putKnown("offset", next)
+                .putKnown("endOffset", endOffset)
+                .putKnown("lag", found.group().isShare() ? row.lag() : unread);
+    }
+
+    private static JsonObject partition(TopicPartition name) {
+        return new JsonObject().put("topic", name.topic()).put("partition", name.partition());
+    }
+}
