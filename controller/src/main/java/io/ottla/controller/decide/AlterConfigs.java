@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Controller command: replaces the whole configuration of each given resource. Keys that the request leaves out get
- * their defaults again, except those of a mirror and the note of {@link SchemasTopic}. Clients from before KIP-339 use
+ * their defaults again, except a few of Ottla that {@linkplain #outlasts stay}. Clients from before KIP-339 use
  * this command. Newer clients send {@link IncrementalAlterConfigs}. The changes of one resource succeed or fail
  * together. All successful changes become visible at once.
  *
@@ -30,7 +31,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
         configs.forEach((resource, values) -> {
             SortedMap<String, Optional<String>> changes = new TreeMap<>(values);
             for (String key : input.image().configs().of(resource).keySet()) {
-                if (!ConfigChange.isOfMirror(resource, key) && !key.equals(SchemasTopic.DELETED_EPOCH)) {
+                if (!outlasts(resource, key)) {
                     changes.putIfAbsent(key, Optional.empty());
                 }
             }
@@ -40,5 +41,12 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
             outcomes.put(resource, change.error());
         });
         return Decision.ifRoom(records, outcomes, validateOnly, input);
+    }
+
+    /** Tools that replace all settings know nothing of these keys, and would drop them by accident. */
+    private static boolean outlasts(ConfigResource resource, String key) {
+        return ConfigChange.isOfMirror(resource, key)
+                || key.equals(SchemasTopic.DELETED_EPOCH)
+                || key.equals(OttlaConfigKeys.DELETION_PROTECTION);
     }
 }

@@ -93,6 +93,15 @@ class StateTopicsTest {
                 .containsOnly(ErrorCode.POLICY_VIOLATION);
     }
 
+    @Test
+    void protectionOutlastsARequestThatReplacesAllSettings() {
+        set("orders", OttlaConfigKeys.DELETION_PROTECTION, "true");
+
+        cluster.accept(new AlterConfigs(Map.of(ConfigResource.topic("orders"), Map.of()), false));
+
+        assertThat(codeOf(delete("orders").getFirst())).isEqualTo(ErrorCode.POLICY_VIOLATION);
+    }
+
     private Optional<ApiError> set(String topic, String key, String value) {
         ConfigResource resource = ConfigResource.topic(topic);
         var request = new IncrementalAlterConfigs(

@@ -122,6 +122,13 @@ class DeleteRecordsTest {
     }
 
     @Test
+    void recordsOfAProtectedTopicCannotBeDeleted() {
+        broker.createTopic("protected", 1, "ottla.deletion.protection.enabled", "true");
+
+        assertThat(error(delete("protected", 0))).isEqualTo(ErrorCode.POLICY_VIOLATION);
+    }
+
+    @Test
     void recordsOfACompactedTopicCannotBeDeleted() {
         broker.createTopic("compacted", 1, "cleanup.policy", "compact");
 
