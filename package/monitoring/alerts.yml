@@ -334,6 +334,17 @@ groups:
             Their logs are damaged, and only grow until they are repaired. The log of the broker names them. See "Damaged
             records" in docs/recovery.md.
 
+      - alert: OttlaBackupTooOld
+        expr: min by (job) (ottla_backup_age_seconds) > max by (job) (ottla_backup_max_age_seconds)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          description: >-
+            'ottla backup create' has stopped, fails, or cannot finish a partition. Read its output. See "The backup is too
+            old" in docs/recovery.md.
+
       - alert: OttlaGroupFallsBehind
         expr: >-
           max by (job, group, topic) (ottla_group_lag_seconds) > 300

@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,7 @@ class MirrorStockTest {
         source.commit("app", "side", new OffsetAndMetadata(0));
         source.commit("app-two", "other", new OffsetAndMetadata(0));
         source.commit("unchosen", "in", new OffsetAndMetadata(0));
+        source.commit(BackupMark.GROUP, "in", new OffsetAndMetadata(0));
         sites.succeed("start", "old", "--topics", "in", "--groups", "app.*", "--throttle", "50MB");
 
         CommandRun refusal =

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
@@ -129,6 +130,15 @@ class OffsetRulesTest {
 
         assertThat(fetched()).isEqualTo("-1 ");
         assertThat(states()).isEqualTo("[]");
+    }
+
+    @Test
+    void theOffsetsOfBackupsNeverExpire() {
+        committed(commit(7, "").groupId(BackupMark.GROUP));
+
+        run.advance(MachineRun.RETENTION_MS + MachineRun.RETENTION_CHECK_MS);
+
+        assertThat(states()).contains(BackupMark.GROUP);
     }
 
     @Test

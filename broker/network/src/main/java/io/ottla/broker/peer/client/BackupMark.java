@@ -1,6 +1,7 @@
 package io.ottla.broker.peer.client;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,11 @@ public record BackupMark(long pointMs, long maxAgeMs) {
                 .filter(Matcher::matches)
                 .map(text -> new BackupMark(Long.parseLong(text.group(1)), Long.parseLong(text.group(2))))
                 .max(Comparator.comparingLong(BackupMark::pointMs));
+    }
+
+    /** Returns the {@link #newest} mark if the offsets are those of {@link #GROUP}. */
+    public static Optional<BackupMark> of(String groupId, List<GroupOffsets.Row> rows) {
+        return groupId.equals(GROUP) ? newest(rows.stream().map(GroupOffsets.Row::offset)) : Optional.empty();
     }
 
     public String metadata() {

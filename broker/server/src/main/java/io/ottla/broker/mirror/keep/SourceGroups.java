@@ -2,6 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
@@ -159,6 +160,8 @@ final class SourceGroups {
                 .orThrow(
                         reply -> "cannot list the groups of the source's broker " + coordinator + ": " + reply.reason())
                 .stream()
+                // The source's backups say nothing about those of this cluster.
+                .filter(group -> !group.id().equals(BackupMark.GROUP))
                 .collect(Collectors.partitioningBy(group -> isWanted.test(group.id())));
         byChoice.get(false).forEach(group -> unwanted.add(group.id()));
         List<Groups.Listed> listed = byChoice.get(true);

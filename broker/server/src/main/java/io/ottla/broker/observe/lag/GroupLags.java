@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -112,6 +114,11 @@ public final class GroupLags {
             addTo(lags, group, positions);
         });
         return lags;
+    }
+
+    /** Finds the newest point of the backups. Only the coordinator of their group knows it. */
+    public Optional<BackupMark> backup() throws IOException {
+        return groups.backup();
     }
 
     private static void addTo(List<Lag> lags, String group, List<Position> positions) {

@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Parts;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +49,8 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
                 int partition = coordinators.partitionOf(group.id());
                 if (group.isShare()) {
                     shares.add(question(partition, GroupOffsets.starts(List.of(group.id()))));
-                } else {
+                } else if (!group.id().equals(BackupMark.GROUP)) {
+                    // A backup lags in each topic between its runs, and would crowd out the real lags.
                     fetches.add(question(partition, GroupOffsets.commits(List.of(group.id()))));
                 }
             }
@@ -64,6 +67,16 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
             GroupOffsets.in(answer).forEach((group, rows) -> progress.put(group, offsetsOf(rows.value())));
         }
         return progress;
+    }
+
+    /** The newest point of the backups, if this broker coordinates their group. */
+    Optional<BackupMark> backup() throws IOException {
+        String group = BackupMark.GROUP;
+        var fetch = question(coordinators.partitionOf(group), GroupOffsets.commits(List.of(group)));
+        return ask(List.of(fetch), OffsetFetchResponse.class).stream()
+                .findFirst()
+                .flatMap(answer ->
+                        BackupMark.of(group, GroupOffsets.in(answer).get(group).value()));
     }
 
     private static Map<TopicPartition, Progress> offsetsOf(List<GroupOffsets.Row> rows) {

@@ -94,6 +94,8 @@ final class HelpTexts {
             entry(
                     "share_dropped_letters_total",
                     "Dead letters that were dropped because the group no longer names a topic for them"),
+            entry("backup_age_ms", "Age of the newest complete backup"),
+            entry("backup_max_age_ms", "Age above which the newest backup is too old"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
             entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
             entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),

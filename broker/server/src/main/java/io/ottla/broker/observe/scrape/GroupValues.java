@@ -3,6 +3,7 @@ package io.ottla.broker.observe.scrape;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.peer.client.BackupMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,12 @@ final class GroupValues {
             add(samples, new GroupLags.Lag(OTHERS, OTHERS, otherRecords, ageMs));
         }
         return samples;
+    }
+
+    static List<Sample> ofBackup(BackupMark mark, long nowMs) {
+        Sample age = new Sample.Level(new MetricName("backup_age_ms", Map.of()), mark.ageMs(nowMs));
+        Sample limit = new Sample.Level(new MetricName("backup_max_age_ms", Map.of()), mark.maxAgeMs());
+        return mark.hasLimit() ? List.of(age, limit) : List.of(age);
     }
 
     private static void add(List<Sample> samples, GroupLags.Lag lag) {

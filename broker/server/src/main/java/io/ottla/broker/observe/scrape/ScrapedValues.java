@@ -52,7 +52,11 @@ public final class ScrapedValues implements AutoCloseable {
      */
     public void add(GroupLags lags) {
         GroupValues groups = new GroupValues(seriesMax);
-        add(nowMs -> groups.samples(lags.read(nowMs)));
+        add(nowMs -> {
+            List<Sample> samples = new ArrayList<>(groups.samples(lags.read(nowMs)));
+            lags.backup().ifPresent(mark -> samples.addAll(GroupValues.ofBackup(mark, nowMs)));
+            return samples;
+        });
     }
 
     /** Adds the work of share groups in the partitions that the broker leads. */

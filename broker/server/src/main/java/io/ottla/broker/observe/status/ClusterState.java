@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.status;
 
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.storage.TopicPartition;
 import java.util.List;
 import java.util.Optional;
@@ -208,10 +209,16 @@ public record ClusterState(
      * @param isEmpty true if it is known to have no members
      * @param lag the number of records that it is known not to have committed
      * @param isLate true if one of these is older than {@link #LATE_MS}
+     * @param backup the newest point, if this is the group of backups
      */
-    public record Group(String id, String type, boolean isEmpty, long lag, boolean isLate) {
+    public record Group(
+            String id, String type, boolean isEmpty, long lag, boolean isLate, Optional<BackupMark> backup) {
         /** Healthy clients commit at least twice in this time, with the defaults of consumers and of Kafka Streams. */
         public static final long LATE_MS = 60_000;
+
+        public Group(String id, String type, boolean isEmpty, long lag, boolean isLate) {
+            this(id, type, isEmpty, lag, isLate, Optional.empty());
+        }
     }
 
     /** @param isEnding true if its outcome is decided, and it waits for its markers */

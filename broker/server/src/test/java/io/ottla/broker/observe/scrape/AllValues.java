@@ -3,6 +3,7 @@ package io.ottla.broker.observe.scrape;
 import io.ottla.broker.data.logs.LogDirReport;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.tier.read.ReadCounts;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public final class AllValues {
         samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
         samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
         samples.addAll(new TierValues(1).samples(TierValuesTest.SNAPSHOT, new ReadCounts(0, 0, 0)));
+        samples.addAll(GroupValues.ofBackup(new BackupMark(1, 1), 1));
         return samples;
     }
 }

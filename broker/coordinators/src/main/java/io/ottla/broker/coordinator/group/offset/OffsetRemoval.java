@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.broker.coordinator.group.part.TopicsView;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -44,9 +45,11 @@ public final class OffsetRemoval {
     public Expired expired(String groupId, GroupFacts group, TopicsView topics, long nowMs, long expiryMs) {
         List<GroupEvent> events = new ArrayList<>();
         int[] kept = new int[1];
+        // The warning about a backup that has stopped must not end by itself.
+        OffsetExpiry expiry = groupId.equals(BackupMark.GROUP) ? new OffsetExpiry.Never() : group.expiry();
         offsets.forEach(groupId, (topic, partition, offset) -> {
             boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
-                    || (!group.subscribed().test(topic) && isExpired(offset, group.expiry(), expiryMs));
+                    || (!group.subscribed().test(topic) && isExpired(offset, expiry, expiryMs));
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
                 events.add(CommittedOffset.removed(groupId, topic, partition));

@@ -10,6 +10,7 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BackupMark;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The rules for groups that fall behind, and for transactions that stay open. */
+/** The rules for groups and backups that fall behind, and for transactions that stay open. */
 final class ClientRules {
     /** A group without members is behind at this many records. Consumers that assign their partitions are no members. */
     private static final long UNREAD_RECORDS = 1_000;
@@ -32,6 +33,7 @@ final class ClientRules {
         return Stream.of(
                         ofGroups(Kind.GROUP_BEHIND, state, ClientRules::isBehind),
                         ofGroups(Kind.GROUP_LEFT_OVER, state, group -> group.isLate() && !isBehind(group)),
+                        ofBackup(state),
                         ofTransactions(state))
                 .flatMap(Optional::stream)
                 .toList();
@@ -78,6 +80,27 @@ final class ClientRules {
                                 "--describe",
                                 "--group=" + group.id(),
                                 CONNECTION);
+    }
+
+    private static Optional<Finding> ofBackup(ClusterState state) {
+        return state.groups().stream()
+                .flatMap(group -> group.backup().stream())
+                .filter(mark -> mark.isTooOld(state.takenAtMs()))
+                .findFirst()
+                .map(mark -> oldBackup(mark, state.takenAtMs()));
+    }
+
+    private static Finding oldBackup(BackupMark mark, long nowMs) {
+        String sentence = "The newest backup is " + Words.span(mark.ageMs(nowMs)) + " old, and its limit is "
+                + Words.span(mark.maxAgeMs());
+        return Finding.of(Kind.BACKUP_OLD, Subject.ofGroup(BackupMark.GROUP), sentence)
+                .because("'ottla backup create' has stopped, fails, or cannot finish a partition.")
+                .remedy(
+                        "Read its output, and run it again. Only if you make no more backups, delete its group:",
+                        "groups",
+                        "--delete",
+                        "--group=" + BackupMark.GROUP,
+                        CONNECTION);
     }
 
     private static Optional<Finding> ofTransactions(ClusterState state) {

@@ -4,6 +4,7 @@ import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.status.ClusterState.Group;
 import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
@@ -82,6 +83,10 @@ final class LagSurvey {
             }
         }
         for (BrokerVisit.Commits commits : groups) {
+            if (commits.group().id().equals(BackupMark.GROUP)) {
+                // A backup always lags between its runs. It is judged by the age of its point.
+                continue;
+            }
             for (GroupOffsets.Row row : commits.rows()) {
                 boolean isKnown = row.offset().next() >= 0
                         && (row.lag() >= 0 || !commits.group().isShare());
@@ -165,12 +170,18 @@ final class LagSurvey {
     List<Group> groups(List<Lag> lags) {
         Map<String, Lag> sums = lags.stream().collect(Collectors.toMap(Lag::group, lag -> lag, Lag::plus));
         return groups.stream()
-                .map(BrokerVisit.Commits::group)
-                .sorted(Comparator.comparing(Groups.Listed::id))
-                .map(group -> {
+                .sorted(Comparator.comparing(commits -> commits.group().id()))
+                .map(commits -> {
+                    Groups.Listed group = commits.group();
                     Lag lag = sums.getOrDefault(group.id(), new Lag(group.id(), 0, false));
                     boolean isEmpty = group.state().equalsIgnoreCase("Empty");
-                    return new Group(group.id(), group.type(), isEmpty, lag.records(), lag.isLate());
+                    return new Group(
+                            group.id(),
+                            group.type(),
+                            isEmpty,
+                            lag.records(),
+                            lag.isLate(),
+                            BackupMark.of(group.id(), commits.rows()));
                 })
                 .toList();
     }
