@@ -48,6 +48,20 @@ class Values(unittest.TestCase):
         self.assertEqual(lines.splitlines()[-6:],
                          ["big=10000000000", "list=a,b", "num.partitions=6", "off=false", r'text=\u0020\"a\"\\\nb\"', "zero=0"])
 
+    def test_a_backup_adds_a_cron_job_and_leaves_the_nodes_alone(self) -> None:
+        backup = {"schedule": "0 * * * *", "maxAge": "3h", "bucket": "s3://b/p", "storeSecret": "keys", "extraArgs": ["--exclude=a$(B)"]}
+        auth = {"users": {"admin": "a"}}
+        objects = render(backup=backup, auth=auth)
+        job = objects.pop("CronJob/ottla-backup")["spec"]["jobTemplate"]["spec"]["template"]
+        self.assertEqual(objects, render("--set", "backup=null", auth=auth))
+        self.assertFalse(objects["Service/ottla"]["spec"]["selector"].items() <= job["metadata"]["labels"].items())
+        [container] = job["spec"]["containers"]
+        self.assertEqual(container["args"][1:],
+                         ["--path=s3://b/p", "--max-age=3h", "--store-config=/mnt/ottla/store/store.properties", "--exclude=a$$(B)"])
+        for named in (container["volumeMounts"], job["spec"]["volumes"]):
+            self.assertEqual([each["name"] for each in named], ["tmp", "run", "config", "users", "store"])
+        self.assertIs(render(backup=backup, stopped=True)["CronJob/ottla-backup"]["spec"]["suspend"], True)
+
     def test_monitoring_has_the_alerts_and_the_dashboard_unchanged(self) -> None:
         alerts, dashboard = ROOT / "package/monitoring/alerts.yml", ROOT / "package/monitoring/dashboard.json"
         objects = render("--set-file", f"monitoring.alerts={alerts},monitoring.dashboard={dashboard}",
@@ -135,6 +149,8 @@ class Values(unittest.TestCase):
             "storage.size=0Gi": "such as 10Gi",
             "image.repository=registry.test:5000/ottla:v1": "the tag in image.tag",
             "auth.existingSecret=x{{ .Release.Name }}": "fills in no templates",
+            "backup.schedule=@daily,backup.maxAge=2d": "either backup.bucket or backup.existingClaim",
+            "backup.schedule=@daily,backup.existingClaim=a": "needs backup.maxAge",
             "securityContext.fsGroup=1": "move fsGroup to podSecurityContext",
             "podSecurityContext.readOnlyRootFilesystem=true": "to securityContext",
             "securityContext.runAsUser=0": "runAsNonRoot forbids",

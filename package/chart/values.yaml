@@ -80,6 +80,31 @@ monitoring:
   # The labels by which your Prometheus selects these objects.
   labels: {}
 
+# A CronJob that runs 'ottla backup create'.
+backup:
+  # Such as "0 * * * *". Empty for no backups.
+  schedule: ""
+  # true pauses the runs, as during a restore.
+  suspend: false
+  # The age at which the newest backup raises an alert, such as 3h. Needed with a schedule.
+  maxAge: ""
+  # Removes older points, such as 7d. Empty keeps all.
+  keepWithin: ""
+  # One of these two: s3://BUCKET/PREFIX, or a PersistentVolumeClaim.
+  bucket: ""
+  existingClaim: ""
+  # A Secret whose key store.properties has the settings rsm.config.storage.*. The nodes do not get it.
+  storeSecret: ""
+  # By default, that of the nodes.
+  serviceAccountName: ""
+  # Such as "--exclude=tmp-.*".
+  extraArgs: []
+  extraEnv: []
+  resources:
+    requests:
+      cpu: 100m
+      memory: 768Mi
+
 # Folders of jars, by name. Each comes from a volume, or from an image that has the program cp:
 #   policy: {volume: {configMap: {name: policy-jars}}}
 #   oauth: {image: "registry.example/oauth:1", path: /jars}
