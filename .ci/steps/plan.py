@@ -192,6 +192,7 @@ def steps() -> list[Step]:
         *on_laptops(suite),
         Step("packages/release", lambda _: ["package/test-release"], places=2),
         script("packages/kinds", "package/test", places=1),
+        script("matrix/console", "compat-tests/console/run", "--workday", places=1),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
     return sorted(listed, key=lambda step: -step.places)

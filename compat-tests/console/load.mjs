@@ -38,7 +38,7 @@ const NO_DATE_MS = '9000000000000000'
 // Only the first start switches all changes on, and has the further options.
 export async function startBroker (options = []) {
   const data = await mkdtemp(join(tmpdir(), 'ottla-console-'))
-  const broker = { bootstrap: 'localhost:0', console: 'http://localhost:0' }
+  const broker = { bootstrap: 'localhost:0', console: 'http://localhost:0', output: '' }
   let ended
 
   broker.start = async (more = []) => {
@@ -46,6 +46,7 @@ export async function startBroker (options = []) {
     const child = spawn(OTTLA, ['start', ...settings, ...more])
     ended = new Promise(resolve => child.once('exit', resolve))
     broker.pid = child.pid
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', chunk => { broker.output += chunk })
     const { 1: bootstrap, 2: console, input } = await readyLine(child)
     Object.assign(broker, { bootstrap, console, registry: REGISTRY.exec(input)?.[1] })
   }

@@ -3,23 +3,20 @@
 // compat-tests/target/console.
 
 import { ok, strictEqual } from 'node:assert'
-import { mkdir } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { fileURLToPath } from 'node:url'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
 import { actionCases } from './actions.mjs'
 import { contentCases } from './content.mjs'
+import { fits } from './layout.mjs'
 import { rejectParcel, startBroker, startLoad } from './load.mjs'
 import { schemaCases } from './schemas.mjs'
 
 const { ConfigResourceTypes } = kafkajs
-const PICTURES = process.argv.includes('--pictures') ? fileURLToPath(new URL('../target/console/', import.meta.url)) : null
 const PATIENCE_MS = 30_000
 // More than a page lists, so that quiet-77 needs a search.
 const QUIET_TOPICS = 150
-const WIDTHS = [360, 800, 1280]
-const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', cluster: '#/cluster' }
+const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', access: '#/access', cluster: '#/cluster' }
 
 const broker = await startBroker(['--set', 'ottla.schemas.listener=:0'])
 const load = await startLoad(broker.bootstrap, QUIET_TOPICS)
@@ -69,40 +66,6 @@ async function refreshed (page) {
     return now !== old && now
   }
   await page.waitForFunction(ends, await page.evaluate(ends))
-}
-
-// Runs in the page. Finds the words of tables and figures that begin on one line and end on another.
-function brokenWords () {
-  const broken = []
-  for (const box of document.querySelectorAll('td, dd')) {
-    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT)
-    while (texts.nextNode()) {
-      // A longer word, such as a path or an id, may not fit on a phone.
-      for (const word of texts.currentNode.data.matchAll(/(?<!\S)\w{2,26}(?!\S)/g)) {
-        const range = new Range()
-        range.setStart(texts.currentNode, word.index)
-        range.setEnd(texts.currentNode, word.index + word[0].length)
-        if (new Set([...range.getClientRects()].map(rect => rect.top)).size > 1) broken.push(word[0])
-      }
-    }
-  }
-  return broken.join()
-}
-
-// Checks that the page needs no scrolling sideways and breaks no word, and takes its pictures.
-async function fits (page, name) {
-  for (const width of WIDTHS) {
-    await page.setViewportSize({ width, height: 900 })
-    const overflow = await page.evaluate(() => Math.max(...[...document.querySelectorAll('html, dialog')].map(one => one.scrollWidth - one.clientWidth)))
-    for (const colorScheme of PICTURES ? ['light', 'dark'] : []) {
-      await page.emulateMedia({ colorScheme })
-      await mkdir(PICTURES, { recursive: true })
-      await page.screenshot({ path: `${PICTURES}${name}-${width}-${colorScheme}.png` })
-    }
-    strictEqual(overflow, 0, `${overflow} pixels too wide at ${width}`)
-    const broken = await page.evaluate(brokenWords)
-    strictEqual(broken, '', `broken at ${width}: ${broken}`)
-  }
 }
 
 // These cases mostly wait for the console's next looks at the cluster, so they run beside the others.

@@ -35,19 +35,35 @@ export function schemaCases (broker, onPage, fits) {
   }
 
   return {
-    'typed JSON enters a topic with a schema only as plain bytes, and is marked': onPage('#/topics/quiet-32', async page => {
+    'text without a schema enters a topic with one only after a warning, and is marked': onPage('#/topics/quiet-32', async page => {
       const { id } = await register('quiet-32-value', parcel())
       await send([0, 0, 0, 0, id, 42], '', 'quiet-32')
       await page.getByText('Send a message').click()
+      await page.getByLabel('The value is').selectOption('text without a schema')
       await type(page, '{"weight":1}')
       await type(page, '{"weight":2}')
       await fits(page, 'refused')
       await page.getByRole('button', { name: 'Send as plain bytes' }).click()
       await page.getByText('Stored in partition 0 at offset 1').waitFor()
       await page.locator('.message summary', { hasText: 'value without schema{"weight":2}' }).waitFor()
-      strictEqual(await page.locator('.message', { hasText: '{"weight":21}' }).locator('.mark').count(), 0)
+      strictEqual(await page.locator('.message', { hasText: '{"weight":21}' }).locator('.mark').textContent(), 'value decoded')
       await fits(page, 'plain')
       page.troubles = page.troubles.filter(trouble => !trouble.includes('409'))
+    }),
+
+    'JSON is sent as a chosen Protobuf message, and keeps it when it is edited': onPage('#/topics/quiet-34', async page => {
+      await register('quiet-34-value', 'syntax = "proto3"; message Deposit { int32 cents = 1; } message Note { string text = 1; }', 'PROTOBUF')
+      const [value, send] = [page.getByLabel('Value', { exact: true }), page.getByRole('button', { name: 'Send', exact: true })]
+      await page.getByText('Send a message').click()
+      await page.getByLabel('The value is').selectOption('JSON for quiet-34-value, Note')
+      await value.fill('{ "text": "first" }')
+      await send.click()
+      await page.locator('.message summary', { hasText: 'value decoded{"text":"first"}' }).click()
+      await page.getByRole('button', { name: 'Edit and send' }).click()
+      strictEqual(await value.inputValue(), '{"text":"first"}')
+      await value.fill('{"text":"second"}')
+      await send.click()
+      await page.locator('.message summary', { hasText: 'value decoded{"text":"second"}' }).waitFor()
     }),
 
     'a Protobuf record that fits two messages has a warning': onPage('#/topics/quiet-33', async page => {

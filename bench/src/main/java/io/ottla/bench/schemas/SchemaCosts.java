@@ -28,6 +28,7 @@ public final class SchemaCosts implements Callable<Integer> {
     enum Part {
         VERSIONS,
         VALIDATION,
+        SEARCH,
         OFF
     }
 
@@ -65,6 +66,7 @@ public final class SchemaCosts implements Callable<Integer> {
             Table table = switch (part) {
                 case VERSIONS -> new FullRegistry(folder, heap, time).measure(versions, rounds);
                 case VALIDATION -> new ValidatedLoad(folder, seconds).measure(rounds);
+                case SEARCH -> new SearchedTopic(folder, seconds).measure(rounds);
                 case OFF -> startsWithoutRegistry(time);
             };
             TemporaryFolders.delete(List.of(folder));

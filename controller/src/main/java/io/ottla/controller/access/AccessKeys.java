@@ -55,6 +55,11 @@ public final class AccessKeys {
                         new AccessPolicy(Set.copyOf(superUsers(given)), Boolean.parseBoolean(allowsWithoutAcl(given))));
     }
 
+    /** Like {@link #policy}, but also empty if a plug-in decides, whose rules are unknown. */
+    public static Optional<AccessPolicy> standardPolicy(Map<String, String> given) {
+        return authorizer(given).equals(STANDARD) ? policy(given) : Optional.empty();
+    }
+
     private static String authorizer(Map<String, String> given) {
         return given.getOrDefault(AUTHORIZER, "").strip();
     }

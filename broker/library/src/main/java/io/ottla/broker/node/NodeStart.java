@@ -29,6 +29,7 @@ import io.ottla.broker.observe.scrape.ScrapedValues;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
+import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.ControllerStart;
 import io.ottla.controller.image.TopicsImage;
@@ -287,7 +288,8 @@ public final class NodeStart {
                         broker.findings(),
                         new OwnQueues(broker.shares()::partitions),
                         schemas,
-                        broker.mirrorLags()),
+                        broker.mirrorLags(),
+                        AccessKeys.standardPolicy(settings.configs().given())),
                 settings.consoleWrites());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()

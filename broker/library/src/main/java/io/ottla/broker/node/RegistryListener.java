@@ -11,6 +11,7 @@ import io.ottla.broker.observe.registry.Gate;
 import io.ottla.broker.observe.registry.RegistryEndpoint;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.schemas.SchemaService;
 import io.ottla.controller.Controller;
 import io.ottla.schemas.format.Format;
 import java.io.IOException;
@@ -50,9 +51,10 @@ final class RegistryListener {
         node.parts().add("The port of the schema registry", endpoint::close);
     }
 
+    /** The console reads and registers schemas without this listener. */
     OwnRegistry forConsole(BrokerRole broker) {
-        return new OwnRegistry(
-                broker.schemas().service(),
+        SchemaService service = broker.schemas().service();
+        return new OwnRegistry(service, new OwnRegistry.Routes(service::answer, service::rehearse),
                 broker.network().authorizer(),
                 node.settings().consoleSource().name(),
                 node.clockMs());

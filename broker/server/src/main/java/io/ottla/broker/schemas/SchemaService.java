@@ -126,6 +126,12 @@ public final class SchemaService implements Schemas {
                 .exceptionally(SchemaService::errorFor);
     }
 
+    /** Decides a request, and writes nothing. The result does not fail. */
+    public CompletableFuture<Outcome> rehearse(Request request, Rights rights) {
+        return untilClosed(catchUps.begin().thenCompose(reading -> check(() -> api.decide(request, reading.basis(), rights))))
+                .exceptionally(failure -> new Outcome(errorFor(failure), List.of()));
+    }
+
     private CompletableFuture<Response> answerFromImage(
             Request request, Rights rights, Reach reach, Supplier<CompletableFuture<Response>> otherwise) {
         return check(() -> api.answerWithoutCatchingUp(request, known(), rights, reach))

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.access.AccessPages;
 import io.ottla.broker.observe.console.action.Actions;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
@@ -8,9 +9,11 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.schema.RecordDecoder;
+import io.ottla.broker.observe.console.schema.RecordEncoder;
 import io.ottla.broker.observe.console.schema.SchemaCheck;
 import io.ottla.broker.observe.console.schema.SchemaSight;
 import io.ottla.broker.observe.console.schema.SubjectPages;
+import io.ottla.broker.observe.console.search.Remainder;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
@@ -19,6 +22,7 @@ import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;
@@ -40,6 +44,8 @@ import java.util.function.LongSupplier;
  *   GET  /api/topics/NAME/settings      changeable
  *   GET  /api/topics/NAME/hot
  *   GET  /api/topics/NAME/messages      see {@link MessageWindow}
+ *   GET  /api/topics/NAME/search        the same, and next; see {@link TopicSearch}
+ *   GET  /api/topics/NAME/encodings
  *   POST /api/topics/NAME/messages      see {@link MessageSender}
  *   GET  /api/groups                    find, limit
  *   GET  /api/groups/NAME
@@ -48,6 +54,8 @@ import java.util.function.LongSupplier;
  *   GET  /api/subjects                  find, limit, deleted
  *   GET  /api/subjects/NAME             limit
  *   GET  /api/subjects/NAME/schema      version
+ *   GET  /api/acls, users, quotas       find, limit
+ *   GET  /api/users/NAME                host, kind, resource
  *   GET  /api/cluster
  *   GET  /api/hot
  *   POST, all others                    apply; see {@link Actions}
@@ -67,6 +75,7 @@ final class Api {
     private final OwnQueues queues;
     private final Optional<OwnRegistry> registry;
     private final Optional<MirrorLags> mirrors;
+    private final Optional<AccessPolicy> policy;
     private final Writes writes;
     private final Watch watch;
     private final Checkups checkups;
@@ -85,6 +94,7 @@ final class Api {
         this.queues = own.queues();
         this.registry = own.registry();
         this.mirrors = own.mirrors();
+        this.policy = own.policy();
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
@@ -144,16 +154,10 @@ final class Api {
                 MessageWindow window = MessageWindow.of(query);
                 yield asked(address, client -> new MessageReader(client, name, window, () -> decoder(schemas)).read());
             }
-            case "topics/NAME/hot" ->
-                asClient(
-                                HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))))
-                        .toBytes();
-            case "hot" ->
-                asClient(
-                                HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))))
-                        .toBytes();
+            case "topics/NAME/search" -> search(name, query, schemas);
+            case "topics/NAME/encodings" -> encodings(name, schemas.orElseThrow(Refusal::noRegistry));
+            case "topics/NAME/hot" -> sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
+            case "hot" -> sampled(client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))));
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
                 View view = watch.view();
@@ -169,16 +173,32 @@ final class Api {
             case "subjects" -> shared.get(address, () -> subjects(schemas).subjects(query));
             case "subjects/NAME" -> shared.get(address, () -> subjects(schemas).subject(name, query));
             case "subjects/NAME/schema" -> subjects(schemas).schema(name, query).toBytes();
+            case "acls" -> asked(address, client -> new AccessPages(client, policy).acls(query));
+            case "quotas" -> asked(address, client -> new AccessPages(client, policy).quotas(query));
+            case "users" -> asked(address, client -> new AccessPages(client, policy).users(query));
+            case "users/NAME" -> asked(address, client -> new AccessPages(client, policy).user(name, query));
             case "cluster" -> cluster(address);
             default -> throw Refusal.notFound("there is no such page");
         };
     }
 
+    private byte[] search(String topic, Query query, Optional<SchemaSight> schemas) throws Exception {
+        MessageWindow window = MessageWindow.of(query);
+        Remainder next = Remainder.parse(query.text("next"));
+        return asClient(client -> new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next)).toBytes();
+    }
+
+    private byte[] sampled(Work work) throws Exception {
+        return asClient(HotFinder.ANSWER_TIMEOUT_MS, work).toBytes();
+    }
+
+    private static byte[] encodings(String topic, SchemaSight sight) {
+        return RecordEncoder.choicesOf(sight, topic).toBytes();
+    }
+
     private static SubjectPages subjects(Optional<SchemaSight> schemas) throws Refusal {
-        if (schemas.isEmpty()) {
-            throw Refusal.notFound("this broker has no schema registry: set ottla.schemas.listener");
-        }
-        return new SubjectPages(schemas.get());
+        SchemaSight sight = schemas.orElseThrow(Refusal::noRegistry);
+        return new SubjectPages(sight);
     }
 
     private Optional<RecordDecoder> decoder(Optional<SchemaSight> schemas) {
@@ -360,7 +380,7 @@ final class Api {
     }
 
     private JsonObject act(ClusterClient client, Route route, Query query, Body body) throws IOException, Refusal {
-        Actions actions = new Actions(client, writes);
+        Actions actions = new Actions(client, writes, registry, policy);
         if (!query.flag("apply")) {
             return actions.preview(route, body);
         }

@@ -5,7 +5,6 @@ import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,9 +27,7 @@ final class MessagePage {
     private static final int LONG_KEY_BYTES_MAX = 64 * 1024;
     private static final int MANY_HEADERS_MAX = 200;
 
-    private final String topic;
     private final MessageWindow window;
-    private final byte[] wanted;
     private final List<Message> found = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
@@ -41,7 +38,7 @@ final class MessagePage {
     private final Map<Integer, Long> older = new TreeMap<>();
 
     /** The search and the shown messages have a decoder each, so that a long search leaves time for what it finds. */
-    private final Optional<RecordDecoder> searching;
+    private final MessageFilter filter;
 
     private final Supplier<Optional<RecordDecoder>> decoders;
 
@@ -51,38 +48,22 @@ final class MessagePage {
 
     /** @param decoders makes a decoder; none on a node without a registry */
     MessagePage(String topic, MessageWindow window, Supplier<Optional<RecordDecoder>> decoders) {
-        this.topic = topic;
         this.decoders = decoders;
-        this.searching = decoders.get();
+        this.filter = new MessageFilter(topic, window, decoders.get());
         this.window = window;
-        this.wanted = window.find().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Adds the messages that contain the text to find, and returns their number. */
+    /** Adds the messages that match the search, and returns their number. */
     int add(int partition, List<BatchRecord> records) {
         int before = found.size();
-        searched += records.size();
-        for (BatchRecord record : records) {
-            if (contains(record.key(), wanted)
-                    || contains(record.value(), wanted)
-                    || record.headers().stream().anyMatch(header -> contains(header.value(), wanted))
-                    || (searching.isPresent() && isInJson(record, searching.get()))) {
-                found.add(new Message(partition, record));
-            }
-        }
+        records.forEach(record -> add(partition, record));
         return found.size() - before;
     }
 
-    private boolean isInJson(BatchRecord record, RecordDecoder decoder) {
-        return decoder.contains(part(record, true), window.find())
-                || decoder.contains(part(record, false), window.find());
-    }
-
-    /** A dead letter has the key and the value of another topic's record. */
-    private RecordDecoder.Part part(BatchRecord record, boolean isKey) {
-        String writtenTo =
-                DeadLetter.in(record).map(letter -> letter.source().topic()).orElse(topic);
-        return new RecordDecoder.Part(writtenTo, isKey, isKey ? record.key() : record.value(), record.headers());
+    /** Adds the message if it matches the search, and tells if it does. */
+    boolean add(int partition, BatchRecord record) {
+        searched++;
+        return filter.accepts(record) && found.add(new Message(partition, record));
     }
 
     /** Notes that the partition has messages before {@code offset}. */
@@ -94,35 +75,14 @@ final class MessagePage {
         problems.add(problem);
     }
 
-    /** Tells if {@code bytes} contains {@code wanted}. An empty text is in everything, even in null. */
-    static boolean contains(ByteBuffer bytes, byte[] wanted) {
-        if (wanted.length == 0) {
-            return true;
-        }
-        if (bytes == null) {
-            return false;
-        }
-        int last = bytes.limit() - wanted.length;
-        for (int at = bytes.position(); at <= last; at++) {
-            int same = 0;
-            while (same < wanted.length && bytes.get(at + same) == wanted[same]) {
-                same++;
-            }
-            if (same == wanted.length) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     JsonObject json() {
         List<Message> shown = shown();
-        if (searching.isPresent() && searching.get().leftOut() > 0) {
-            problems.add(searching.get().leftOut()
+        if (filter.leftOut() > 0) {
+            problems.add(filter.leftOut()
                     + " keys and values were searched only as bytes, to limit the work: choose a partition");
         }
         Optional<RecordDecoder> decoder = decoders.get();
-        return new JsonObject()
+        JsonObject page = new JsonObject()
                 .put("messages", shown, message -> json(message, decoder))
                 .put("searched", searched)
                 .put(
@@ -132,6 +92,7 @@ final class MessagePage {
                                 .put("partition", place.getKey())
                                 .put("offset", place.getValue()))
                 .putTexts("problems", problems);
+        return window.where().isPresent() ? page.put("withoutField", filter.withoutField()) : page;
     }
 
     /**
@@ -182,7 +143,7 @@ final class MessagePage {
         int bytesMax = isKey ? keyBytesMax : window.valueBytesMax();
         JsonObject described = Payload.describe(bytes, bytesMax);
         if (decoder.isPresent()) {
-            decoder.get().describe(part(record, isKey), described, bytesMax);
+            decoder.get().describe(filter.part(record, isKey), described, bytesMax);
         }
         json.put(name, described);
     }

@@ -25,6 +25,10 @@ final class MessageScan {
     /** The highest number of bytes of an unpacked batch. A scan also stops after more work than this. */
     private static final int UNPACKED_BYTES_MAX = 16 << 20;
 
+    // The limits of a read of a long search. Each collection of garbage has to copy what the read holds.
+    private static final int LITTLE_BYTES = 64 << 10;
+    private static final int LITTLE_RECORDS_MAX = 10_000;
+
     private static final int GAPS_MAX = 16;
 
     private final ClusterClient client;
@@ -49,6 +53,14 @@ final class MessageScan {
             throws IOException, Refusal {
         MessageScan scan = new MessageScan(client, source, from, end, recordsMax);
         scan.run();
+        return scan;
+    }
+
+    /** Like {@link #read}, but stops after a few batches. */
+    static MessageScan readLittle(ClusterClient client, LedPartition source, long from, long end)
+            throws IOException, Refusal {
+        MessageScan scan = new MessageScan(client, source, from, end, LITTLE_RECORDS_MAX);
+        scan.fetchOnce(LITTLE_BYTES);
         return scan;
     }
 
@@ -84,16 +96,17 @@ final class MessageScan {
         // A fetch stops at the end of a segment, and before damage. So one fetch may not be enough.
         do {
             asked = nextOffset;
-            Optional<ByteBuffer> batches = fetch(asked, FETCH_BYTES);
-            if (batches.isPresent()) {
-                addBatches(batches.get());
-            } else {
-                skip(
-                        asked,
-                        endOfDamage(),
-                        "the broker finds damage on its disk, or cannot read its bucket; see its log");
-            }
+            fetchOnce(FETCH_BYTES);
         } while (nextOffset > asked && wantsMore() && workBytes < FETCH_BYTES);
+    }
+
+    private void fetchOnce(int bytesMax) throws IOException, Refusal {
+        Optional<ByteBuffer> batches = fetch(nextOffset, bytesMax);
+        if (batches.isPresent()) {
+            addBatches(batches.get());
+        } else {
+            skip(nextOffset, endOfDamage(), "the broker finds damage on its disk, or cannot read its bucket; see its log");
+        }
     }
 
     /** Returns empty if the broker finds the batch at this offset damaged. */

@@ -2,10 +2,13 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.append.KeyHash;
 import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.EncodingParameters;
 import io.ottla.broker.observe.console.request.HeaderParameters;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.schema.RecordEncoder;
 import io.ottla.broker.observe.console.schema.SchemaCheck;
+import io.ottla.broker.observe.console.schema.SchemaSight;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Reply;
@@ -37,6 +40,7 @@ import java.util.OptionalLong;
  *       parameters except {@code partition} and {@code plain} are then ignored
  *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
  *       partition that it came from. The body and all other parameters except {@code plain} are then ignored
+ *   <li>those of {@link RecordEncoder}, if the key or the value is JSON for a schema
  *   <li>{@code plain}, with any of these, to send bytes that fit no schema to a topic that has one
  * </ul>
  */
@@ -60,7 +64,7 @@ final class MessageSender {
         if (query.has("back")) {
             return sendBack(stored(topic, "back"), nowMs);
         }
-        BatchRecord message = query.has("again") ? stored(topic, "again") : fromRequest(body.read());
+        BatchRecord message = query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(body.read()));
         return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
     }
 
@@ -159,6 +163,14 @@ final class MessageSender {
         List<RecordHeader> headers = HeaderParameters.in(query);
         ByteBuffer key = query.bytes("key").map(ByteBuffer::wrap).orElse(null);
         return new BatchRecord(0, 0, key, query.flag("tombstone") ? null : ByteBuffer.wrap(body), headers);
+    }
+
+    private BatchRecord encoded(String topic, BatchRecord typed) throws Refusal {
+        if (!EncodingParameters.areIn(query)) {
+            return typed;
+        }
+        SchemaSight sight = schemas.orElseThrow(Refusal::noRegistry).sight();
+        return new RecordEncoder(sight, query).encode(topic, typed);
     }
 
     /**

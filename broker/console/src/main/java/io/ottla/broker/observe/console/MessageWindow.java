@@ -2,8 +2,10 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.search.Where;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -16,6 +18,7 @@ import java.util.OptionalLong;
  * @param before the offset after the last wanted message, by partition; empty unless older messages are wanted
  * @param limit the most messages to return
  * @param find the text that a message must contain; empty for any
+ * @param where the condition that a message must meet
  * @param valueBytesMax the most bytes of a value to return
  */
 record MessageWindow(
@@ -25,6 +28,7 @@ record MessageWindow(
         Map<Integer, Long> before,
         int limit,
         String find,
+        Optional<Where> where,
         int valueBytesMax) {
 
     private static final int LIMIT = 50;
@@ -32,7 +36,7 @@ record MessageWindow(
     private static final int VALUE_BYTES = 2_048;
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
-    /** The number of messages that a request with {@code find} searches in each partition. */
+    /** The number of messages that a request with {@code find} or {@code where} searches in each partition. */
     private static final int SEARCHED = 2_000;
 
     static MessageWindow of(Query query) throws Refusal {
@@ -48,6 +52,7 @@ record MessageWindow(
                 before(query),
                 limit,
                 query.text("find"),
+                Where.parse(query.text("where")),
                 // Only a request for a single message gets long values.
                 limit == 1 ? valueBytes : Math.min(valueBytes, VALUE_BYTES));
     }
@@ -87,6 +92,6 @@ record MessageWindow(
 
     /** The most messages to read in each partition. */
     int span() {
-        return find.isEmpty() ? limit : SEARCHED;
+        return find.isEmpty() && where.isEmpty() ? limit : SEARCHED;
     }
 }

@@ -27,6 +27,9 @@ record PageFile(String type, byte[] content) {
             Map.entry("/sending.js", SCRIPT),
             Map.entry("/differences.js", SCRIPT),
             Map.entry("/subjects.js", SCRIPT),
+            Map.entry("/search.js", SCRIPT),
+            Map.entry("/grants.js", SCRIPT),
+            Map.entry("/access.js", SCRIPT),
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));

@@ -49,7 +49,7 @@ final class Payload {
      *
      * @param isComplete false if the last character may be cut off
      */
-    private static String textOf(ByteBuffer bytes, boolean isComplete) {
+    static String textOf(ByteBuffer bytes, boolean isComplete) {
         CharsetDecoder decoder = StandardCharsets.UTF_8
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

@@ -11,6 +11,8 @@
  *                    ├─ pages ──► Watch ──► Census ──┐
  *                    │              └─ Metrics       │
  *                    ├─ changes ──► Actions ─────────┤
+ *                    ├─ access ───► AccessPages ─────┤
+ *                    ├─ search ───► TopicSearch ─────┤
  *                    └─ messages ─► MessageReader,   ├─► ClusterClient ─► listeners of the brokers
  *                                   MessageSender ───┘
  * </pre>

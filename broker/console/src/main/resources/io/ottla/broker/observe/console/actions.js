@@ -3,6 +3,11 @@
 
 const field = (text, properties, kind) =>
   h('label', { class: kind }, text, h('input', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', ...properties }))
+const choice = (text, name, texts, chosen) => h('label', null, text,
+  h('select', { name }, Object.entries(texts).map(([value, words]) => h('option', { value, selected: value === chosen }, words))))
+
+/** A name that the page has filled in stays as it is, with its blanks and marked characters. */
+const nameTypedIn = input => unmarked(input.value === input.defaultValue ? input.value : input.value.trim())
 const numberIn = input => (input.value === '' ? null : Number(input.value))
 const suggestions = (id, names) => h('datalist', { id }, names.map(value => h('option', { value })))
 
@@ -60,6 +65,34 @@ const topicDeletion = topic => ({
       topic.tiers && ' The messages in the bucket are deleted, too.')
   ],
   outcome: done => `Deleted the topic ${done.topic}`
+})
+
+const topicEmptying = topic => ({
+  subject: topic.name,
+  path: `topics/${part(topic.name)}/emptying`,
+  verb: 'Delete the messages',
+  isFinal: true,
+  fields: () => [h('p', null, 'This deletes all messages. The topic, its settings and the offsets of groups stay.')],
+  wish: () => ({}),
+  preview: plan => [
+    figures(['Topic', plan.topic], ['Messages', plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
+    h('div', null, plan.id === topic.id && figures(['Read by', readers(topic, topic)])),
+    h('p', { class: 'warning' }, 'This cannot be undone. Messages that arrive after this preview stay.')
+  ],
+  outcome: done => `Emptied the topic ${done.topic}`
+})
+
+const topicGrowth = topic => ({
+  subject: topic.name,
+  path: `topics/${part(topic.name)}/partitions`,
+  verb: 'Add the partitions',
+  fields: () => [field('Partitions in all', { name: 'partitions', type: 'number', min: topic.partitionCount + 1, value: topic.partitionCount + 1, required: true })],
+  wish: ({ partitions }) => ({ partitions: numberIn(partitions) }),
+  preview: plan => [
+    figures(['Now', whole.format(plan.before)], ['Afterwards', whole.format(plan.partitions)]),
+    h('p', { class: 'warning' }, "This cannot be undone. Keys move to other partitions, so a key's new messages may be read before its old ones.")
+  ],
+  outcome: done => `Added ${some(done.partitions - done.before, 'partition')} to ${topic.name}`
 })
 
 const DELETES_RECORDS = /^(log\.)?(retention\.|cleanup\.policy)/

@@ -10,6 +10,7 @@ const REFUSED_INTERVAL_MS = 10000
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
+  [/^#\/access(?:\/users)?$/, users], [/^#\/access\/users\/(.*)$/, name => new User(name)], [/^#\/access\/acls$/, acls], [/^#\/access\/quotas$/, quotas],
   [/^#\/subjects\/([^/]+)\/(\d+)$/, (name, version) => new Subject(name, Number(version))], [/^#\/subjects\/(.+)$/, name => new Subject(name)]]
 
 const main = document.getElementById('main')
@@ -18,11 +19,15 @@ let [page, following, timer] = [null, new AbortController(), 0]
 /** Says what is wrong. Screen readers do not repeat a text that stays. */
 const say = text => patch(document.getElementById('trouble'), text === '' ? [] : [document.createTextNode(text)])
 
-function show (answer) {
+function draw (content) {
   const focused = document.activeElement
-  patch(main, [...h('main', null, page.show(answer)).childNodes])
+  patch(main, [...h('main', null, content).childNodes])
   // A row that moves to another place loses the focus.
   focused?.isConnected && focused.focus({ preventScroll: true })
+}
+
+function show (answer) {
+  draw(page.show(answer))
   document.getElementById('locked').hidden = writes === 'all'
   document.getElementById('subjects').hidden = !hasSchemas
   say('')
@@ -51,6 +56,10 @@ async function refresh () {
     say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))
     main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
+    if (failure.status === 403 && page.showRefusal) {
+      draw(page.showRefusal(failure.message))
+      say('')
+    }
     // With logins, each such request costs the broker a login and a line in its log.
     if (failure.status === 403 || failure.status === 404) againAt += REFUSED_INTERVAL_MS
     // The browser has asked for a password, and the user gave none. The next request would ask again.
@@ -74,6 +83,7 @@ function go () {
   document.querySelectorAll('dialog').forEach(dialog => dialog.close())
   announce()
   if (page !== null) main.focus()
+  page?.leave?.()
   page = make(...(pattern.exec(location.hash)?.slice(1).map(nameIn) ?? []))
   document.title = `${page.title} – Ottla`
   for (const link of document.querySelectorAll('nav a')) {

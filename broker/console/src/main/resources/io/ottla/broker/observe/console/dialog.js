@@ -16,6 +16,7 @@ const offer = (text, change) => (writes === 'all' ? button(text, () => new Dialo
  * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:
  * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
  * `preview` shows the broker's plan, and `outcome` says what was done. A change that ends its page names the `next` one.
+ * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
  */
 class Dialog {
   isBusy = false
@@ -56,7 +57,7 @@ class Dialog {
       // The plan goes back as the same text. JavaScript would round its largest numbers.
       const plan = await post(this.change.path, JSON.stringify(this.change.wish(this.form.elements)))
       // Neither the second half of a double click nor a key that is held down may confirm.
-      const confirm = h('button', { type: 'button', class: this.change.next ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
+      const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
       this.plan.replaceChildren(...this.change.preview(JSON.parse(plan)), h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
       this.form.hidden = true
       this.plan.hidden = false
@@ -66,7 +67,8 @@ class Dialog {
 
   apply (plan) {
     this.attempt(async () => {
-      const done = JSON.parse(await post(`${this.change.path}?apply`, plan))
+      const secrets = this.change.secrets?.(this.form.elements)
+      const done = JSON.parse(await post(`${this.change.path}?apply`, secrets ? JSON.stringify({ ...JSON.parse(plan), ...secrets }) : plan))
       changedAt = Date.now()
       this.change.next && this.element.open ? goTo(this.change.next) : refresh()
       this.element.close()

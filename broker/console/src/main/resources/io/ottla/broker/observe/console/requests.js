@@ -29,7 +29,7 @@ async function request (path, options) {
 }
 
 const textIn = async answer => overNetwork((await answer).text())
-const ask = async path => JSON.parse(await textIn(request(`api/${path}`)))
+const ask = async (path, options) => JSON.parse(await textIn(request(`api/${path}`, options)))
 
 /** Returns the answer as text. */
 const post = (path, body) => textIn(request(`api/${path}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body }))

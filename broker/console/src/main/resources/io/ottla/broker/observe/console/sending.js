@@ -12,8 +12,32 @@ const COSTLY_MAX = 30000
 const fitsField = text => text.replace(/[ -~]+/g, '').length <= COSTLY_MAX
 const isText = it => it === null || (it.text !== undefined && !it.cut && fitsField(it.text))
 
+/** A decoded key or value is edited as its JSON, unless that may be wrong. */
+const isDecoded = it => it?.decoded !== undefined && !it.decoded.doubt
+const editable = it => (isDecoded(it) ? it.decoded : it)
+
+/** The parameters that encode the key or the value by a subject. The version and the Protobuf message may be undefined. */
+const encodingQuery = (name, { subject, version, message }) =>
+  parameters({ [`${name}Subject`]: subject, [`${name}Version`]: version, [`${name}Message`]: message })
+const encodingOf = it => ({ ...it.schema, message: it.decoded.message })
+
+/**
+ * Chooses how the key or the value is sent: by the latest version of one of the topic's subjects, by the schema of the
+ * message that is being edited, or as it is typed.
+ */
+function encodingChoice (name, subjects, edited) {
+  const all = subjects.filter(({ subject }) => subject.endsWith(`-${name}`))
+    .flatMap(({ subject, messages }) => (messages.length > 1 ? messages.map(message => ({ subject, message })) : [{ subject }]))
+  if (isDecoded(edited?.[name])) all.push(encodingOf(edited[name]))
+  const texts = Object.fromEntries(all.map(one =>
+    [encodingQuery(name, one), [`JSON for ${nameOf(one.subject)}`, one.version && `version ${one.version}`, one.message].filter(Boolean).join(', ')]))
+  // Other choices make another element, which begins with the first of them.
+  return h('span', { 'data-key': `${name} ${Object.keys(texts)}`, hidden: all.length === 0 },
+    choice(`The ${name} is`, `${name}Encoding`, { ...texts, '': 'text without a schema' }))
+}
+
 /** True if the form can hold each byte of a message. In a header's name, U+FFFD may stand for bytes that are not UTF-8. */
-const canEdit = message => message.moreHeaders === 0 && isText(message.key) && isText(message.value) &&
+const canEdit = message => message.moreHeaders === 0 && isText(editable(message.key)) && isText(editable(message.value)) &&
   message.headers.every(header => !header.cut && !header.name.includes('\ufffd') && isText(header.value))
 
 const inOneLine = text => plain(text).replaceAll('\n', markOf)
@@ -32,19 +56,23 @@ function headerParameter (line) {
 
 function fillForm (fields, message) {
   fields.hasKey.checked = message.key !== null
-  fields.key.value = inOneLine(message.key?.text ?? '')
-  fields.value.value = plain(message.value?.text ?? '')
+  fields.key.value = inOneLine(editable(message.key)?.text ?? '')
+  fields.value.value = plain(editable(message.value)?.text ?? '')
   fields.tombstone.checked = message.value === null
   fields.headers.value = message.headers.map(headerLine).join('\n')
+  for (const name of ['key', 'value'].filter(name => message[name] !== null)) {
+    fields[`${name}Encoding`].value = isDecoded(message[name]) ? encodingQuery(name, encodingOf(message[name])) : ''
+  }
 }
 
 /** Returns the `query` and the `body` of a request for the message in the form, or else its `problem`. */
-function readForm ({ hasKey, key, to, tombstone, headers, value }) {
+function readForm ({ hasKey, key, to, tombstone, headers, value, keyEncoding, valueEncoding }) {
   if (!linesOf(headers).every(line => line.includes(':'))) return { problem: 'Write each header as name:value' }
   const query = new URLSearchParams(linesOf(headers).map(headerParameter))
   hasKey.checked && query.set('key', unmarked(key.value))
   to.value !== '' && query.set('partition', to.value)
   tombstone.checked && query.set('tombstone', '')
+  new URLSearchParams(`${keyEncoding.value}&${valueEncoding.value}`).forEach((text, name) => query.set(name, text))
   if (String(query).length > QUERY_LENGTH_MAX) return { problem: 'The key and the headers are too long for the console. Nothing was sent' }
   return { query, body: unmarked(value.value) }
 }

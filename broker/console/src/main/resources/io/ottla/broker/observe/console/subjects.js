@@ -23,7 +23,8 @@ const schemaNote = it => namesSchema(it) && h('span', { class: 'origin' },
 
 const subjects = () => list('Subjects', 'subjects', {
   values: {},
-  fields: change => h('label', null, h('input', { type: 'checkbox', name: 'deleted', onchange: change }), 'deleted')
+  fields: change => [h('label', null, h('input', { type: 'checkbox', name: 'deleted', onchange: change }), 'deleted'),
+    offer('Register a schema', () => schemaRegistration(''))]
 }, it => table([
   ['Subject', one => [subjectLink(one.name), deletedMark(one)]], ['Topic', topicOf], ['Type', one => shortened(one.type)],
   ['Versions', versionsOf, 'number'], ['References', one => (one.referenceCount > 0 ? whole.format(one.referenceCount) : quiet('0')), 'number'],
@@ -43,6 +44,42 @@ function differenceLine ({ sign, text, skipped }) {
   const line = `${sign} ${plain(text.slice(0, PIECE).toWellFormed())}${text.length > PIECE ? '…' : ''}`
   return sign === ' ' ? h('span', { class: 'same' }, line) : h(sign === '+' ? 'ins' : 'del', null, line)
 }
+
+const REFERENCE_LINE = /^\s*(.+?)\s*=\s*(.+?)\s*:\s*(\d+)\s*$/
+
+function referenceIn (line) {
+  const [, name, subject, version] = REFERENCE_LINE.exec(line)
+  return { name, subject, version: Number(version) }
+}
+
+/** The lines in which a plan differs from the version that the user began with. */
+function changesOf (basis, plan) {
+  const rows = differences(comparable(basis), comparable({ ...basis, text: plan.schema, references: plan.references }))
+  return [h('p', { class: 'none' }, `Differences from version ${basis.version}`),
+    h('pre', { class: 'foreign schema', tabindex: 0 }, rows.slice(0, DIFFERENCES_MAX).map(differenceLine))]
+}
+
+/** @param basis the version whose text the form begins with, if any */
+const schemaRegistration = (name, basis) => ({
+  path: 'subjects',
+  verb: 'Register the schema',
+  fields: () => [
+    field('Subject', { name: 'subject', required: true, value: inOneLine(name), placeholder: 'TOPIC-value' }),
+    choice('Type', 'type', { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' }, basis?.type),
+    h('label', { class: 'wide' }, 'Schema', h('textarea', { name: 'schema', rows: 12, required: true, spellcheck: 'false' }, basis && laidOut(basis.text))),
+    h('label', { class: 'wide' }, 'References, one in each line', h('textarea', { name: 'references', rows: 2, spellcheck: 'false', placeholder: 'name=subject:version' },
+      basis?.references.map(one => `${one.name}=${one.subject}:${one.version}`).join('\n')))
+  ],
+  adjust: ({ references }) => references.setCustomValidity(linesOf(references).every(line => REFERENCE_LINE.test(line)) ? '' : 'Write each line as name=subject:version.'),
+  wish: ({ subject, type, schema, references }) =>
+    ({ subject: nameTypedIn(subject), schemaType: type.value, schema: schema.value, references: linesOf(references).map(referenceIn) }),
+  preview: plan => [
+    figures(['Subject', nameOf(plan.subject)], ['Type', plan.schemaType], ['Version', plan.version]),
+    h('p', null, plan.known ? 'The subject has this schema already, so nothing changes.' : "The schema is valid, and meets the subject's compatibility level."),
+    ...basis && !plan.known ? changesOf(basis, plan) : []
+  ],
+  outcome: done => ['Registered ', versionLink(done), ` with the id ${done.id}`]
+})
 
 class Subject {
   /** @param wanted the number of the version to show; the latest if there is none */
@@ -92,7 +129,7 @@ class Subject {
 
   show (it) {
     return [
-      head([this.title, deletedMark(it)]),
+      head([this.title, deletedMark(it)], offer('New version', () => schemaRegistration(this.name, this.shown))),
       figures(['Topic', topicOf(it)], ['Type', shortened(it.type)], ['Versions', versionsOf(it)], ['Level', it.level], ['Mode', it.mode]),
       h('div', { class: 'halves' }, this.showVersion(), this.showDifferences(it)),
       section('Versions', table([

@@ -62,7 +62,11 @@ function mirror ({ mirror: it, partitionCount }) {
 }
 
 class Topic {
-  wanted = { partition: '', from: 'newest', at: '', find: '', follow: true }
+  wanted = { partition: '', from: 'newest', at: '', find: '', where: '', follow: true }
+  encodings = []
+
+  /** The search through the whole topic, whose matches take the place of the messages. Null if there is none. */
+  scan = null
 
   constructor (name) {
     const address = `topics/${part(name)}`
@@ -73,16 +77,26 @@ class Topic {
 
   /** Asks for the settings now and then, and for messages if there may be new ones. */
   async add (it) {
+    this.latest = it
     // A topic that was deleted and created again has another id, and other messages at the same offsets.
     if (it.id !== this.id) {
+      this.leave()
       Object.assign(this, { id: it.id, before: [], found: null, wishes: this.wishes + 1, settingsAt: 0, complete: new Map(), notice: '' })
       if (this.wanted.partition >= it.partitionCount) this.wanted.partition = ''
     }
+    if (String(it.subjects ?? []) !== String(this.subjects)) this.settingsAt = 0
     this.subjects = it.subjects ?? []
     if (areSettingsDue(this.settingsAt)) {
+      if (hasSchemas && canSend()) this.encodings = (await ask(`${this.address}/encodings`)).encodings
       const answer = await unlessForbidden(ask(`${this.address}/settings?id=${this.id}`), error => ({ error }))
       Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
     }
+    // A change may have deleted the messages that are shown.
+    if (this.changedAt !== changedAt) {
+      this.leave()
+      Object.assign(this, { changedAt, found: null })
+    }
+    if (this.scan) return
     // New messages would push one that is being read out of sight.
     const isReading = () => main.querySelector('.message[open]') !== null
     const follows = this.wanted.follow && this.wanted.from === 'newest' && this.before.length === 0 && !isReading()
@@ -98,23 +112,47 @@ class Topic {
     }
   }
 
-  read () {
+  query () {
     const { wanted } = this
     // The broker keeps answers by their address. With the id, it gives none about a deleted topic of the same name.
-    const query = { id: this.id, partition: wanted.partition, find: wanted.find }
+    const query = { id: this.id, partition: wanted.partition, find: wanted.find, where: wanted.where }
     if (wanted.from !== 'newest' && this.before.length === 0) {
       query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
     }
-    const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
-    return this.messages(parameters(query) + places)
+    return parameters(query)
   }
 
+  read () {
+    const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
+    return this.messages(this.query() + places)
+  }
+
+  /** A wrong condition, or the lack of a right, leaves the rest of the page as it is. */
   messages (query) {
-    return unlessForbidden(ask(`${this.address}/messages?${query}`),
-      error => ({ messages: [], problems: [error], older: [], refused: error }))
+    return ask(`${this.address}/messages?${query}`).catch(failure => {
+      if (failure.status !== 400 && failure.status !== 403) throw failure
+      return { messages: [], problems: [failure.message], older: [], refused: failure.message }
+    })
+  }
+
+  searchAll = () => {
+    this.leave()
+    Object.assign(this, { before: [], wishes: this.wishes + 1 })
+    this.found = this.scan = new TopicSearch(`${this.address}/search?${this.query()}`, this.redraw)
+    this.scan.run()
+  }
+
+  /** Shows a change of the page's own state, without asking the broker. */
+  redraw = () => { this.found && draw(this.show(this.latest)) }
+
+  /** Ends the search through the whole topic. */
+  leave () {
+    this.scan?.abort()
+    this.scan = null
   }
 
   look (before) {
+    this.leave()
     Object.assign(this, { before, found: null, wishes: this.wishes + 1 })
     refresh()
   }
@@ -138,13 +176,13 @@ class Topic {
         ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
     } catch (failure) {
-      this.notice = reasonOf(failure, 'The broker did not answer. The message may have been stored')
+      this.notice = h('span', { class: 'warning' }, plain(reasonOf(failure, 'The broker did not answer. The message may have been stored')))
       if (failure.status === NEEDS_SCHEMA) {
         this.refused = { query, body }
-        this.notice = [h('span', { class: 'warning' }, this.notice), ' ', button('Send as plain bytes', this.sendPlain)]
+        this.notice = [this.notice, ' ', button('Send as plain bytes', this.sendPlain)]
       }
     }
-    this.look(this.before)
+    this.scan ? this.redraw() : this.look(this.before)
   }
 
   sendPlain = () => {
@@ -162,6 +200,8 @@ class Topic {
   }
 
   edit (message) {
+    this.edited = message
+    this.redraw()
     const details = document.getElementById('send')
     const fields = details.querySelector('form').elements
     details.open = true
@@ -189,12 +229,13 @@ class Topic {
     if (confirm(`Send this record back to ${message.deadLetterOf.topic}? All groups that read the topic get it.`)) this.post(`back=${placeOf(message)}`, '')
   }
 
-  /** Marks a key or value that may be decoded wrongly, or that is shown as it is stored where others are decoded. Typed JSON would look like them. */
-  plainMark (message, name) {
+  /** Marks a key or value that is decoded, perhaps wrongly, or that is shown as it is stored where others are decoded. All may look like JSON. */
+  schemaMark (message, name, view) {
     const hasSchema = this.subjects.some(subject => subject.endsWith(`-${name}`)) || this.found.messages.some(other => other[name]?.schema)
     const it = message[name]
     if (it?.decoded?.doubt) return h('span', { class: 'mark warning' }, `${name} in doubt`)
-    return hasSchema && it !== null && !it.decoded && h('span', { class: 'mark warning' }, namesSchema(it) ? `${name} not decoded` : `${name} without schema`)
+    if (it?.decoded) return view === 'auto' && h('span', { class: 'mark quiet', title: `${nameOf(it.schema.subject)}, version ${it.schema.version}` }, `${name} decoded`)
+    return hasSchema && it !== null && h('span', { class: 'mark warning' }, namesSchema(it) ? `${name} not decoded` : `${name} without schema`)
   }
 
   showMessage (message, open = false) {
@@ -205,7 +246,7 @@ class Topic {
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
-        this.plainMark(message, 'key'), this.plainMark(message, 'value'),
+        this.schemaMark(message, 'key', Keys), this.schemaMark(message, 'value', Values),
         h('span', { class: 'key foreign' }, message.key === null ? null : payloadLine(message.key, Keys)),
         h('span', { class: 'value foreign' }, preview(message, Values))),
       h('div', null, showsKey && [quiet('Key'), schemaNote(message.key), fullPayload(message.key, Keys), quiet('Value')], schemaNote(message.value)),
@@ -225,13 +266,15 @@ class Topic {
     const { wanted, change } = this
     return h('form', { role: 'search', onsubmit: event => event.preventDefault() },
       h('label', null, 'Find', h('input', { name: 'find', type: 'search', placeholder: 'text in messages', onchange: change })),
+      field('Where', { name: 'where', placeholder: 'value.customer.id = 17', onchange: change }),
       h('label', null, 'Partition', h('select', { name: 'partition', onchange: change }, choices(it.partitions, 'all'))),
       h('label', null, 'From', h('select', { name: 'from', onchange: change }, options({ newest: 'the newest', time: 'a time', offset: 'an offset' }))),
       h('label', { 'data-key': wanted.from }, {
         newest: [h('input', { name: 'follow', type: 'checkbox', checked: wanted.follow, onchange: change }), 'follow'],
         time: ['Time', h('input', { name: 'at', type: 'datetime-local', step: 1, onchange: change })],
         offset: ['Offset', h('input', { name: 'at', type: 'number', min: 0, onchange: change })]
-      }[wanted.from]))
+      }[wanted.from]),
+      button('Search the whole topic', this.searchAll))
   }
 
   showSending (it) {
@@ -239,6 +282,7 @@ class Topic {
     const { to, key, value } = details.querySelector('form').elements
     details.querySelector('form').onsubmit = this.send
     choices(it.partitions, 'by key').flat().forEach(choice => to.append(choice))
+    details.querySelector('.encodings').append(...['key', 'value'].map(name => encodingChoice(name, this.encodings, this.edited)))
     key.oninput = event => { event.target.form.elements.hasKey.checked = true }
     value.oninput = event => { event.target.form.elements.tombstone.checked = false }
     return details
@@ -273,6 +317,8 @@ class Topic {
     const { found, before } = this
     return [
       head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title)),
+        !it.internal && !it.mirror && [hasSchemas && offer('Register a schema', () => schemaRegistration(`${this.title}-value`)),
+          offer('Add partitions', () => topicGrowth(it)), offer('Empty topic', () => topicEmptying(it))],
         !it.internal && offer('Delete topic', () => topicDeletion(it))),
       figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)],
         ...(it.subjects?.length > 0 ? [['Subjects', h('ul', null, it.subjects.map(name => h('li', null, subjectLink(name))))]] : [])),
@@ -282,12 +328,15 @@ class Topic {
       this.showPartitions(it),
       section('Messages', this.showFilter(it), viewChoice(this.views), it.internal || it.mirror || !canSend() ? null : this.showSending(it),
         h('p', { role: 'status' }, this.notice),
+        h('div', null, this.scan?.show()),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
+        h('p', { class: found.withoutField === found.searched ? 'warning' : 'none' }, found.withoutField > 0 &&
+          `A field of the condition is missing, or cannot be decoded, in ${some(found.withoutField, 'message')}`),
         h('div', { class: 'messages' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),
-        h('p', { class: 'none' }, found.messages.length > 0 || found.refused || (found.searched === 0 && found.problems.length > 0) ? null
+        h('p', { class: 'none' }, this.scan || found.messages.length > 0 || found.refused || (found.searched === 0 && found.problems.length > 0) ? null
           : found.searched === 0 ? 'No messages here ' : `None of the ${whole.format(found.searched)} messages that were searched matches `,
           found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
-          before.length > 0 ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
+          before.length > 0 || this.scan ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
       tiers(it),
       settingsSection(this.settings, this.settingsError)
     ]

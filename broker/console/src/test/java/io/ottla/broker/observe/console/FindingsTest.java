@@ -137,6 +137,7 @@ class FindingsTest {
                         hanging,
                         new OwnQueues(Optional::empty),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 Writes.NONE,
                 neverRun -> {},

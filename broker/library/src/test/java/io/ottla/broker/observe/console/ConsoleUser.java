@@ -39,6 +39,24 @@ public record ConsoleUser(HttpClient browser, String console, String name, Strin
         return preview(action + "?apply", plan);
     }
 
+    /** Confirms the preview of a wish, and returns that preview. */
+    String change(String action, String wish) throws IOException, InterruptedException {
+        HttpResponse<String> plan = preview(action, wish);
+        ActionsTest.assertAnswer(plan, 200, "'applied':false");
+        ActionsTest.assertAnswer(apply(action, plan.body()), 200, "'applied':true");
+        return plan.body();
+    }
+
+    /** Returns once each partition has a leader. */
+    void createTopic(String topic, int partitions) throws IOException, InterruptedException {
+        change("topics", "{'name':'" + topic + "','partitions':" + partitions + "}");
+        await("/api/topics/" + topic + "/search", "'problems':[]");
+    }
+
+    void produce(String topic, int partition, String value) throws IOException, InterruptedException {
+        ActionsTest.assertAnswer(post("/api/topics/" + topic + "/messages?partition=" + partition, value), 200, "offset");
+    }
+
     /** Asks until the answer has a text, in which apostrophes stand for quotes. The test's timeout ends the wait. */
     public String await(String path, String text) throws IOException, InterruptedException {
         String page;

@@ -139,6 +139,13 @@ class LoginTest {
     @CsvSource(delimiter = '|', textBlock = """
             topics                 | {'name':'new'}
             topics/bills/deletion  | {}
+            topics/bills/emptying  | {}
+            topics/bills/partitions | {'partitions':2}
+            subjects               | {'subject':'bills-key','schema':'id'}
+            acls                   | {'add':[{'principal':'User:alice','operation':'ALL','kind':'TOPIC','resource':'*'}]}
+            users                  | {'name':'bob'}
+            users/bob/deletion     | {}
+            quotas                 | {'entity':{'user':'bob'},'key':'producer_byte_rate','value':'1'}
             topics/bills/settings  | {'name':'retention.ms','value':'1'}
             brokers/all/settings   | {'name':'log.retention.ms','value':'1'}
             groups/readers/offsets | {'to':'latest'}
@@ -149,6 +156,21 @@ class LoginTest {
         assertThat(plan.statusCode()).as(plan.body()).isEqualTo(200);
         assertThat(alice.preview(action, wish).statusCode()).isEqualTo(403);
         assertThat(alice.apply(action, plan.body()).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void theRightToSeeIsNoRightToSearchRegisterOrSetPasswords() throws Exception {
+        assertThat(List.of(
+                        bob.get("/api/topics/bills/search"),
+                        bob.apply("subjects", "{'subject':'bills-key','schema':'id'}"),
+                        dave.apply("users", "{'name':'bob','password':'of-dave'}"),
+                        dave.get("/api/quotas"),
+                        alice.get("/api/acls"),
+                        alice.get("/api/users"),
+                        alice.get("/api/users/bob"),
+                        alice.post("/api/topics/orders/messages?valueSubject=bills-value", "{}")))
+                .allSatisfy(answer -> ActionsTest.assertAnswer(answer, 403, "error"));
+        ActionsTest.assertAnswer(dave.get("/api/users/bob"), 200, "'quotas':null");
     }
 
     @Test

@@ -4,17 +4,20 @@ import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
+import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds the action for a POST, runs it as the client's user, and logs each change. */
-public record Actions(ClusterClient client, Writes writes) {
+public record Actions(ClusterClient client, Writes writes, Optional<OwnRegistry> registry, Optional<AccessPolicy> policy) {
     private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
     private static final int LOGGED_CHARS_MAX = 4_000;
 
@@ -47,11 +50,21 @@ public record Actions(ClusterClient client, Writes writes) {
         Action action = switch (route.kind()) {
             case "topics" -> new TopicCreation(client);
             case "topics/NAME/deletion" -> new TopicDeletion(client, route.name());
+            case "topics/NAME/emptying" -> new TopicEmptying(client, route.name());
+            case "topics/NAME/partitions" -> new TopicGrowth(client, route.name());
             case "topics/NAME/settings" -> new SettingChange(client, Configured.topic(route.name()));
             case "groups/NAME/settings" -> new SettingChange(client, Configured.group(route.name()));
             case "brokers/NAME/settings" -> new SettingChange(client, Configured.broker(route.name()));
             case "groups/NAME/offsets" -> new OffsetReset(client, route.name());
             case "groups/NAME/deletion" -> new GroupDeletion(client, route.name());
+            case "subjects" -> {
+                OwnRegistry own = registry.orElseThrow(Refusal::noRegistry);
+                yield new SchemaRegistration(own, client.home());
+            }
+            case "acls" -> new AclChange(client, policy);
+            case "quotas" -> new QuotaChange(client);
+            case "users" -> new PasswordChange(client);
+            case "users/NAME/deletion" -> new UserDeletion(client, route.name());
             default -> throw new Refusal(405, "only GET is answered here");
         };
         writes.require(Writes.ALL);

@@ -15,9 +15,7 @@ import java.util.Map;
 record GroupDeletion(ClusterClient client, String groupId) implements Action {
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        if (!wish.names().isEmpty()) {
-            throw Refusal.wrong("the body must be an empty object: {}");
-        }
+        wish.allowNone();
         return toJson(IdleGroup.find(client, groupId).offsets());
     }
 

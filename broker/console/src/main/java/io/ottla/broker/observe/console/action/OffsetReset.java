@@ -29,8 +29,8 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
             throw Refusal.wrong("a partition needs a topic");
         }
         Map<TopicPartition, Long> present = IdleGroup.find(client, groupId).offsets();
-        ReadableLogs logs =
-                ReadableLogs.of(client, wish.has("topic") ? List.of(wish.text("topic")) : topicsOf(present.keySet()));
+        TopicLogs logs =
+                TopicLogs.readable(client, wish.has("topic") ? List.of(wish.text("topic")) : topicsOf(present.keySet()));
         if (wish.has("partition")) {
             logs = logs.only(Set.of(
                     new TopicPartition(wish.text("topic"), (int) wish.number("partition", 0, Integer.MAX_VALUE))));
@@ -56,7 +56,7 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
     }
 
     /** The offsets that a wish asks for. They may lie outside the logs. */
-    private static Map<TopicPartition, Long> targets(Fields wish, ReadableLogs logs, Map<TopicPartition, Long> present)
+    private static Map<TopicPartition, Long> targets(Fields wish, TopicLogs logs, Map<TopicPartition, Long> present)
             throws IOException, Refusal {
         Set<TopicPartition> partitions = logs.partitions().keySet();
         Map<TopicPartition, Long> targets = new TreeMap<>();
@@ -85,7 +85,7 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         Map<TopicPartition, OffsetStep> steps = stepsIn(plan);
         IdleGroup group = IdleGroup.find(client, groupId);
-        ReadableLogs logs = ReadableLogs.of(client, topicsOf(steps.keySet())).only(steps.keySet());
+        TopicLogs logs = TopicLogs.readable(client, topicsOf(steps.keySet())).only(steps.keySet());
         Map<TopicPartition, Long> starts = logs.offsets(PartitionReads.EARLIEST);
         Map<TopicPartition, Long> ends = logs.offsets(PartitionReads.LATEST);
         Map<TopicPartition, Long> present = group.offsets();

@@ -3,17 +3,16 @@ package io.ottla.broker.observe.console.action;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
-import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Deletes a topic by its id, so that a later topic of the same name stays. A user who confirms the loss of messages
@@ -21,19 +20,11 @@ import java.util.TreeMap;
  * agreed to lose none.
  */
 record TopicDeletion(ClusterClient client, String name) implements Action {
-    /** The bit for Delete among a topic's authorized operations. */
-    private static final int DELETE = 1 << 6;
-
-    /** Also covers {@code __remote_log_metadata}, which brokers do not mark as internal. */
-    private static final String INTERNAL_PREFIX = "__";
-
     private static final int TIMEOUT_MS = 10_000;
 
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        if (!wish.names().isEmpty()) {
-            throw Refusal.wrong("the body must be an empty object: {}");
-        }
+        wish.allowNone();
         return lossOf(deletable()).toJson();
     }
 
@@ -61,16 +52,7 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
     }
 
     private MetadataResponseTopic deletable() throws IOException, Refusal {
-        if (name.startsWith(INTERNAL_PREFIX)) {
-            throw Refusal.wrong(title() + " is internal, and the console deletes no such topic");
-        }
-        MetadataResponseTopic topic =
-                Topics.withRights(client, List.of(name)).topics().getFirst();
-        Refusal.check(title(), Reply.of(topic.errorCode(), null));
-        if ((topic.topicAuthorizedOperations() & DELETE) == 0) {
-            throw new Refusal(Refusal.FORBIDDEN, "you lack the right to delete " + title());
-        }
-        return topic;
+        return new Operator(client).topic(name, Operation.DELETE, "delete");
     }
 
     /** @param recordCount by the offsets, so too high after a compaction; -1 if a partition does not tell its own */
@@ -86,13 +68,7 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
 
     /** A partition without a leader makes the count unknown. Its topic must be deletable too. */
     private Loss lossOf(MetadataResponseTopic topic) throws IOException {
-        Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
-        for (var partition : topic.partitions()) {
-            if (partition.leaderId() >= 0) {
-                leaders.computeIfAbsent(partition.leaderId(), unused -> new ArrayList<>())
-                        .add(new TopicPartition(name, partition.partitionIndex()));
-            }
-        }
+        Map<Integer, List<TopicPartition>> leaders = LedPartition.byLeader(LedPartition.allOf(topic));
         Map<TopicPartition, Long> starts = PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST);
         Map<TopicPartition, Long> ends = PartitionReads.offsets(client, leaders, PartitionReads.LATEST);
         boolean areAllKnown =

@@ -1,6 +1,5 @@
 /**
- * The changes that a user can make in the console: a new topic, another value of a setting, other offsets of a group,
- * the deletion of a topic or a group.
+ * The changes that a user can make in the console: of topics, settings, groups, schemas, ACLs, users and quotas.
  *
  * <pre>
  *   POST        a wish   ──► Action.preview ──► a plan, which the page shows

@@ -36,6 +36,12 @@ public final class Fields {
         }
     }
 
+    public void allowNone() throws Refusal {
+        if (!values.isEmpty()) {
+            throw Refusal.wrong("the body must be an empty object: {}");
+        }
+    }
+
     /** The names of all fields, also of those that are null. */
     public List<String> names() {
         return values.keySet().stream().map(String::valueOf).toList();
@@ -54,6 +60,22 @@ public final class Fields {
         throw Refusal.wrong(name + " must be a text in quotes, of less than 32 KiB");
     }
 
+    /** A text that is not empty. */
+    public String name(String name) throws Refusal {
+        if (text(name).isEmpty()) {
+            throw Refusal.wrong(name + " must not be empty");
+        }
+        return text(name);
+    }
+
+    /** A text that only the size of the body limits. */
+    public String longText(String name) throws Refusal {
+        if (values.get(name) instanceof String text) {
+            return text;
+        }
+        throw Refusal.wrong(name + " must be a text in quotes");
+    }
+
     public String textOrNull(String name) throws Refusal {
         return has(name) ? text(name) : null;
     }
@@ -63,6 +85,13 @@ public final class Fields {
             return number;
         }
         throw Refusal.wrong(name + " must be a whole number from " + min + " to " + max);
+    }
+
+    public boolean flag(String name) throws Refusal {
+        if (values.get(name) instanceof Boolean flag) {
+            return flag;
+        }
+        throw Refusal.wrong(name + " must be true or false");
     }
 
     /** An object; an empty one if the field is missing. */
@@ -79,6 +108,11 @@ public final class Fields {
             objects.add(asObject("each of " + name, element));
         }
         return objects;
+    }
+
+    /** Like {@link #objects}, but the list may be empty or missing. */
+    public List<Fields> objectsOrNone(String name) throws Refusal {
+        return !has(name) || List.of().equals(values.get(name)) ? List.of() : objects(name);
     }
 
     private static Fields asObject(String name, Object value) throws Refusal {

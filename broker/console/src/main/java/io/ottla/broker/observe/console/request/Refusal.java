@@ -56,6 +56,15 @@ public final class Refusal extends Exception {
         return new Refusal(UNAUTHORIZED, "the broker refuses this name and password");
     }
 
+    public static Refusal noRegistry() {
+        return notFound("this broker has no schema registry: set ottla.schemas.listener");
+    }
+
+    /** The facts behind a plan have changed since its preview. */
+    public static Refusal outdated(String cause) {
+        return new Refusal(CONFLICT, "nothing was changed, because " + cause + ": make a new preview");
+    }
+
     public static Refusal wrong(String message) {
         return new Refusal(400, message);
     }

@@ -9,7 +9,7 @@ public enum Weight {
     /** Messages, the texts of schemas and the bodies of POSTs, may take some tens of megabytes. */
     LARGE(10),
 
-    /** More than half of the total, so that one search for hot keys runs at a time. */
+    /** More than half of the total, so that one search for hot keys, or one step through a whole topic, runs at a time. */
     SEARCH(Weight.TOTAL / 2 + 1);
 
     /** The highest sum of the requests in progress. */
@@ -20,7 +20,7 @@ public enum Weight {
 
     private static final Pattern SCHEMA = Pattern.compile("/[a-z]+/subjects/[^/]+/schema");
 
-    private static final Pattern HOT = Pattern.compile("/[a-z]+/(topics/[^/]*/)?hot");
+    private static final Pattern SEARCHES = Pattern.compile("/[a-z]+/(hot|topics/[^/]*/(hot|search))");
 
     private final int units;
 
@@ -30,7 +30,7 @@ public enum Weight {
 
     /** @param path as sent */
     public static Weight of(String method, String path) {
-        if (HOT.matcher(path).matches()) {
+        if (SEARCHES.matcher(path).matches()) {
             return SEARCH;
         }
         return method.equals("POST")

@@ -7,23 +7,46 @@ import io.ottla.broker.observe.registry.UserRights;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.schemas.Schemas;
 import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.schemas.rest.Outcome;
+import io.ottla.schemas.rest.Request;
+import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.Rights;
 import io.ottla.wire.api.ApiKey;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** The registry of the console's own node. Any thread that may wait can use it. */
 public final class OwnRegistry {
+    private static final long PATIENCE_S = 30;
+
+    /**
+     * The registry's API, without its HTTP.
+     *
+     * @param rehearsal decides a request, and writes nothing
+     */
+    public record Routes(
+            BiFunction<Request, Rights, CompletableFuture<Response>> answer,
+            BiFunction<Request, Rights, CompletableFuture<Outcome>> rehearsal) {}
+
     private final Schemas schemas;
+    private final Routes routes;
     private final Authorizer authorizer;
     private final String listener;
     private final LongSupplier clockMs;
     private final Semaphore decoding = new Semaphore(1, true);
 
     /** @param listener the name of the listener that the console uses */
-    public OwnRegistry(Schemas schemas, Authorizer authorizer, String listener, LongSupplier clockMs) {
+    public OwnRegistry(Schemas schemas, Routes routes, Authorizer authorizer, String listener, LongSupplier clockMs) {
         this.schemas = schemas;
+        this.routes = routes;
         this.authorizer = authorizer;
         this.listener = listener;
         this.clockMs = clockMs;
@@ -37,14 +60,45 @@ public final class OwnRegistry {
 
     /** Renders a page with the rights of the console's user. Like the brokers, it sees the user at its own address. */
     public byte[] render(ClusterClient.Home home, Page page) throws Exception {
-        Session session =
-                home.login().map(login -> ((PasswordLogin) login).session()).orElse(Session.ANONYMOUS);
-        ConnectionInfo connection = new ConnectionInfo(-1, listener, home.address(), home.address());
+        ConnectionInfo connection = connectionOf(home);
         try {
-            return page.seenBy(new SchemaSight(schemas, new Describable(session, connection), decoding));
+            return page.seenBy(new SchemaSight(schemas, new Describable(sessionOf(home), connection), decoding));
         } finally {
             connection.attachments().closed();
         }
+    }
+
+    /** Answers a request of the registry's API, with the rights of the console's user. */
+    public Response answer(ClusterClient.Home home, Request request) throws IOException {
+        return asUser(home, rights -> routes.answer().apply(request, rights));
+    }
+
+    /** Tells what {@link #answer} would do, and changes nothing. */
+    public Outcome rehearse(ClusterClient.Home home, Request request) throws IOException {
+        return asUser(home, rights -> routes.rehearsal().apply(request, rights));
+    }
+
+    private <T> T asUser(ClusterClient.Home home, Function<Rights, CompletableFuture<T>> call) throws IOException {
+        ConnectionInfo connection = connectionOf(home);
+        try {
+            return call.apply(UserRights.of(authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
+                    .get(PATIENCE_S, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException late) {
+            throw new IOException("the registry has not answered in time", late);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the broker stops", stopping);
+        } finally {
+            connection.attachments().closed();
+        }
+    }
+
+    private ConnectionInfo connectionOf(ClusterClient.Home home) {
+        return new ConnectionInfo(-1, listener, home.address(), home.address());
+    }
+
+    private static Session sessionOf(ClusterClient.Home home) {
+        return home.login().map(login -> ((PasswordLogin) login).session()).orElse(Session.ANONYMOUS);
     }
 
     /** Asks for the rights at the first question, since a plug-in may be slow and most pages have none. */

@@ -7,6 +7,7 @@ import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
+import io.ottla.schemas.image.VersionKey;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.batch.RecordHeader;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /** Turns keys and values into JSON, for a limited time. Made for one step of one request. */
@@ -44,9 +44,15 @@ public final class RecordDecoder {
 
     private record Wanted(Framed.Pointer pointer, SubjectName subject) {}
 
+    @FunctionalInterface
+    private interface Use<T> {
+        T apply(String json, ParsedSchema schema) throws UndecodableException;
+    }
+
     private final SchemaSight sight;
     private final LongSupplier clockMs;
     private final Map<Wanted, Version> versions = new HashMap<>();
+    private final Map<VersionKey, ParsedSchema> parsed = new HashMap<>();
     private Catalog catalog;
     private boolean hasAskedForLatest;
     private boolean isLatest;
@@ -70,9 +76,22 @@ public final class RecordDecoder {
         }
     }
 
+    /** Empty if the part names no schema, or cannot be decoded. The caller must drop the JSON soon, since it may be large. */
+    public Optional<String> jsonOf(Part part) {
+        Optional<Framed> framed = part.framed();
+        try {
+            return framed.isEmpty()
+                    ? Optional.empty()
+                    : decode(versionOf(part, framed.get()), framed.get(), (json, schema) -> Optional.of(json));
+        } catch (UndecodableException undecodable) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Adds {@code schema}, and {@code decoded} or else the reason as {@code undecoded}, to the description of a part.
-     * Adds nothing if the part names no schema. {@code decoded} has a {@code doubt} if it may be wrong.
+     * Adds nothing if the part names no schema. {@code decoded} has a {@code doubt} if it may be wrong,
+     * and a {@code message} if that is not the first of a Protobuf file.
      *
      * @param lengthMax the most characters of JSON to show
      */
@@ -87,6 +106,7 @@ public final class RecordDecoder {
             JsonObject decoded = decode(version, framed.get(), (json, schema) -> {
                 JsonObject shown = cut(json, lengthMax);
                 schema.doubtAbout(framed.get().payload()).ifPresent(doubt -> shown.put("doubt", doubt));
+                schema.messageOf(framed.get().payload()).ifPresent(message -> shown.put("message", message));
                 return shown;
             });
             description.put("decoded", decoded);
@@ -136,13 +156,17 @@ public final class RecordDecoder {
     }
 
     /** @param use must not keep the JSON, which may be large */
-    private <T> T decode(Version version, Framed framed, BiFunction<String, ParsedSchema, T> use)
+    private <T> T decode(Version version, Framed framed, Use<T> use)
             throws UndecodableException {
         checkTime();
         sight.decoding().acquireUninterruptibly();
         long startMs = clockMs.getAsLong();
         try {
-            ParsedSchema schema = sight.schemas().parser().parse(version, catalog);
+            ParsedSchema schema = parsed.get(version.key());
+            if (schema == null) {
+                schema = sight.schemas().parser().parse(version, catalog);
+                parsed.put(version.key(), schema);
+            }
             return use.apply(schema.toJson(framed.payload()), schema);
         } catch (InvalidSchemaException invalid) {
             throw new UndecodableException("the schema is invalid: " + invalid.getMessage());

@@ -16,8 +16,8 @@ public record SchemaCheck(SchemaSight sight, LongSupplier clockMs) {
                         Refusal.CONFLICT,
                         "Nothing was sent: " + topic + " has the subject " + subject + ", but this "
                                 + (isKey ? "key" : "value")
-                                + " cannot be decoded, so consumers may fail at it. The console does not encode."
-                                + " Use a producer with a serializer, or send it as plain bytes (in a script, add the parameter plain).");
+                                + " cannot be decoded, so consumers may fail at it."
+                                + " Encode it by its schema, or send it as plain bytes (in a script, add the parameter encode or plain).");
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console.schema;
 
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.schemas.Schemas;
 import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Registry;
@@ -23,6 +24,14 @@ public record SchemaSight(Schemas schemas, Predicate<String> mayDescribe, Semaph
 
     boolean sees(SubjectName subject) {
         return mayDescribe.test(subject.topic());
+    }
+
+    void require(SubjectName subject) throws Refusal {
+        if (!sees(subject)) {
+            throw new Refusal(
+                    Refusal.FORBIDDEN,
+                    "subject '" + subject + "' needs the right DESCRIBE on the topic '" + subject.topic() + "'");
+        }
     }
 
     /** Returns the version itself, or else one with its schema under a subject that the user sees. */

@@ -90,11 +90,7 @@ public record SubjectPages(SchemaSight sight) {
 
     /** Returns an image that has what is wanted. The right is checked first, so that a refusal tells nothing. */
     private Registry registryWith(SubjectName name, Predicate<Catalog> hasIt, String wanted) throws Refusal {
-        if (!sight.sees(name)) {
-            throw new Refusal(
-                    Refusal.FORBIDDEN,
-                    "subject '" + name + "' needs the right DESCRIBE on the topic '" + name.topic() + "'");
-        }
+        sight.require(name);
         Registry registry = sight.schemas().known();
         if (!hasIt.test(registry.catalog())) {
             registry = sight.latest()

@@ -1,0 +1,104 @@
+package io.ottla.broker.observe.console.search;
+
+import io.ottla.broker.observe.console.request.Refusal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A condition on the fields of a record, such as {@code value.total > 100 and key.region = "north"}. Immutable.
+ *
+ * <pre>
+ *   condition   clause { "and" clause }
+ *   clause      ( "key" | "value" ) { "." name } operator operand
+ * </pre>
+ *
+ * <p>A name or an operand is a word, or a string of JSON.
+ */
+public final class Where {
+    private static final int LENGTH_MAX = 1_000;
+    private static final String STRING = "\"(?:[^\"\\\\]|\\\\.)*+\"";
+    private static final Pattern NAME = Pattern.compile("\\.(" + STRING + "|[^\\s.\"=!<>~\\[]++)");
+    private static final Pattern CLAUSE = Pattern.compile("(?<part>key|value)(?<path>(?:" + NAME.pattern() + ")*+)"
+            + "\\s*+(?<operator>[=!<>~]++)\\s*+(?<operand>" + STRING + "|[^\\s\"']++)(?:\\s++and\\s++|$)");
+
+    /** The outcomes for a record, from the worst to the best. */
+    public enum Verdict {
+        LACKS_FIELD,
+        FAILS,
+        HOLDS
+    }
+
+    private record Clause(boolean isOfKey, List<String> path, Comparison comparison) {
+        Verdict judge(String json) {
+            Verdict[] best = {Verdict.LACKS_FIELD};
+            JsonWalk.visit(json, path, field -> {
+                if (best[0] != Verdict.HOLDS) {
+                    best[0] = comparison.holdsFor(field) ? Verdict.HOLDS : Verdict.FAILS;
+                }
+            });
+            return best[0];
+        }
+    }
+
+    private final List<Clause> clauses;
+    private final boolean readsKey;
+    private final boolean readsValue;
+
+    private Where(List<Clause> clauses) {
+        this.clauses = clauses;
+        this.readsKey = clauses.stream().anyMatch(Clause::isOfKey);
+        this.readsValue = !clauses.stream().allMatch(Clause::isOfKey);
+    }
+
+    /** Empty for a blank text. */
+    public static Optional<Where> parse(String typed) throws Refusal {
+        if (typed.length() > LENGTH_MAX) {
+            throw Refusal.wrong("a condition has at most " + LENGTH_MAX + " characters");
+        }
+        List<Clause> clauses = new ArrayList<>();
+        String rest = typed.strip();
+        while (!rest.isEmpty()) {
+            Matcher clause = CLAUSE.matcher(rest);
+            if (!clause.lookingAt()) {
+                throw unreadable(rest);
+            }
+            clauses.add(clauseOf(clause));
+            rest = rest.substring(clause.end());
+        }
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(new Where(clauses));
+    }
+
+    private static Clause clauseOf(Matcher clause) throws Refusal {
+        String sign = clause.group("operator");
+        Comparison.Operator operator = Comparison.Operator.of(sign).orElseThrow(() -> unreadable(sign));
+        List<String> path = NAME.matcher(clause.group("path"))
+                .results()
+                .map(name -> JsonWalk.unquoted(name.group(1)))
+                .toList();
+        return new Clause(clause.group("part").equals("key"), path, Comparison.of(operator, clause.group("operand")));
+    }
+
+    private static Refusal unreadable(String part) {
+        return Refusal.wrong("the condition cannot be read at '" + part
+                + "'. Write it like value.total > 100 and key.city = \"New York\", with one of = != < <= > >= ~");
+    }
+
+    /** Tells if a clause is about the key, or else about the value. */
+    public boolean reads(boolean isKey) {
+        return isKey ? readsKey : readsValue;
+    }
+
+    /** Returns the worst verdict of the clauses. A part is empty if it is not read, or cannot be. */
+    public Verdict judge(Optional<String> key, Optional<String> value) {
+        Verdict worst = Verdict.HOLDS;
+        for (Clause clause : clauses) {
+            Optional<String> json = clause.isOfKey() ? key : value;
+            Verdict verdict = json.isPresent() ? clause.judge(json.get()) : Verdict.LACKS_FIELD;
+            worst = verdict.compareTo(worst) < 0 ? verdict : worst;
+        }
+        return worst;
+    }
+}

@@ -1,0 +1,27 @@
+package io.ottla.broker.observe.console.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the rests of a search, in virtual time. */
+class PaceTest {
+    @ParameterizedTest
+    @ValueSource(longs = {5_000, 10_000_000})
+    void aStepEndsAfterASecondAndWorksForAtMostAFifthOfIt(long recordNanos) throws InterruptedException {
+        AtomicLong nowNanos = new AtomicLong();
+        Pace pace = new Pace(nowNanos::get, nowNanos::addAndGet);
+        long workedNanos = 0;
+
+        while (!pace.isStepOver()) {
+            nowNanos.addAndGet(recordNanos);
+            workedNanos += recordNanos;
+            pace.restIfDue();
+        }
+
+        assertThat(nowNanos.get()).isBetween(1_000_000_000L, 1_100_000_000L);
+        assertThat(workedNanos).isBetween(nowNanos.get() / 20, nowNanos.get() / 5);
+    }
+}

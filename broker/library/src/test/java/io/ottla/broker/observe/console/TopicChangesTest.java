@@ -1,0 +1,78 @@
+package io.ottla.broker.observe.console;
+
+import static io.ottla.broker.observe.console.ActionsTest.assertAnswer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.observe.console.action.Writes;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that the console empties and enlarges a topic exactly as its preview says. */
+@Tag("full")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TopicChangesTest {
+    private Ottla broker;
+    private ConsoleUser user;
+
+    @BeforeAll
+    void start() throws Exception {
+        broker = Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").build());
+        user = ConsoleUser.of(broker);
+    }
+
+    @AfterAll
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void emptyingKeepsWhatArrivesAfterThePreview() throws Exception {
+        user.createTopic("full", 2);
+        user.produce("full", 0, "early");
+        user.produce("full", 1, "early");
+        var plan = user.preview("topics/full/emptying", "{}");
+        user.produce("full", 1, "late");
+
+        assertAnswer(user.get("/api/topics/full/messages"), 200, "'searched':3");
+        assertAnswer(user.apply("topics/full/emptying", plan.body()), 200, "'recordCount':2");
+        assertThat(user.get("/api/topics/full/messages").body()).contains("late").doesNotContain("early");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cleanup.policy, compact", "ottla.deletion.protection.enabled, true"})
+    void aSettingThatKeepsTheMessagesIsNamed(String key, String value) throws Exception {
+        String emptying = "topics/" + value + "/emptying";
+        user.change("topics", "{'name':'" + value + "','settings':{'" + key + "':'" + value + "'}}");
+        user.await("/api/topics/" + value + "/search", "'problems':[]");
+
+        assertAnswer(user.preview(emptying, "{}"), 422, key + "=" + value);
+    }
+
+    @Test
+    void partitionsAreAddedOnce() throws Exception {
+        user.createTopic("narrow", 2);
+        String plan = user.preview("topics/narrow/partitions", "{'partitions':5}").body();
+
+        assertAnswer(user.apply("topics/narrow/partitions", plan), 200, "'before':2,'partitions':5");
+        assertAnswer(user.apply("topics/narrow/partitions", plan), 422, "5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"emptying|{}", "partitions|{'partitions':9}"})
+    void internalTopicsAndThoseWithAnotherIdStay(String change, String wish) throws Exception {
+        String action = "topics/" + change + "/" + change;
+        user.createTopic(change, 1);
+        String plan = user.preview(action, wish).body().replace("\"id\":\"", "\"id\":\"former");
+
+        assertAnswer(user.apply(action, plan), 409, "created again");
+        assertAnswer(user.preview("topics/__consumer_offsets/" + change, wish), 400, "is internal");
+    }
+}
