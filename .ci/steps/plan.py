@@ -96,7 +96,7 @@ GROUPS = [
 ]
 
 # The seeds of a sweep. A simulation without a line has as many as its @Seeded says.
-SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "OrderedQueue": 100, "ShareGroup": 60, "Schema": 20}
+SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "Backup": 200, "OrderedQueue": 100, "ShareGroup": 60, "Schema": 20}
 
 # The tests that run again with the simulated disks of Windows and macOS, and those that run on Java for Windows.
 ON_OTHER_DISKS = "ottla.storage.* controller.driver.* data.logs.* data.cleaner.*"

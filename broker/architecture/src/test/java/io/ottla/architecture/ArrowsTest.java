@@ -26,6 +26,7 @@ class ArrowsTest {
     /** The groups of the broker, from the top. The empty name stands for the package of {@code Ottla}. */
     private static final List<String> GROUPS = List.of(
             "cli",
+            "backup",
             "cluster",
             "",
             "testing",

@@ -25,6 +25,9 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
     /** A cluster with mirrors gives out no producer ids below this one. Those of Kafka stay far lower. */
     public static final long PRODUCER_ID_MIN = 1L << 40;
 
+    /** The source of a topic that {@code ottla backup restore} feeds. Names in the settings are in lower case. */
+    public static final String BACKUP = "BACKUP";
+
     private static final Pattern STOPPED = Pattern.compile("(\\d{1,9}):([a-z]+)");
 
     /** The steps from a read-only copy to an ordinary topic. */
@@ -103,6 +106,11 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
         return Source.parse(source.strip())
                 .flatMap(origin -> State.withId(state.strip())
                         .map(known -> new TopicMirror(origin, known, Collections.unmodifiableMap(reasons))));
+    }
+
+    /** True if the records come from a backup. The source's {@code createdMs} is then the time of the point. */
+    public boolean isRestore() {
+        return source.name().equals(BACKUP);
     }
 
     public boolean isPromoted() {

@@ -120,7 +120,8 @@ final class ProducerState {
     }
 
     /**
-     * Forgets the batches of a copied producer once another producer has begun under its id. That producer's next
+     * Forgets the batches of a copied producer once another producer has begun under its id, or it has left
+     * their sequence after a restore. That producer's next
      * batches would pass for retries of the copied ones.
      */
     void forgetReplaced(long copiedEndOffset) {
@@ -128,7 +129,9 @@ final class ProducerState {
         while (copied < batches && window[copied].lastOffset() < copiedEndOffset) {
             copied++;
         }
-        if (copied > 0 && copied < batches && window[copied].firstSequence() == 0) {
+        if (copied > 0
+                && copied < batches
+                && !Sequence.follows(window[copied - 1].lastSequence(), window[copied].firstSequence())) {
             batches -= copied;
             System.arraycopy(window, copied, window, 0, batches);
             isRestored = false;

@@ -39,8 +39,7 @@ public final class ProducerStateTable {
     private final UndoLog undoLog = new UndoLog();
     private ProducerSettings settings;
     private long endOffset;
-    /** The records before this offset were copied from another cluster. */
-    private long copiedEndOffset;
+    private CopiedPast copied = CopiedPast.NONE;
 
     private int thinnedAt = THINNED_FROM;
     /** The {@link #endOffset} when the table was last thinned out. */
@@ -110,12 +109,9 @@ public final class ProducerStateTable {
      */
     public AppendVerdict decide(ProducerAppend.Records records, AppendOrigin origin, long ticket) {
         ProducerState known = producers.get(records.producerId());
-        if (origin == AppendOrigin.CLIENT && known != null && copiedEndOffset > 0) {
-            known.forgetReplaced(copiedEndOffset);
-            known = known.isOfAnotherCluster(records, copiedEndOffset) ? null : known;
-        }
+        known = origin == AppendOrigin.CLIENT ? copied.stateFor(records, known) : known;
         if (origin == AppendOrigin.CLIENT && known != null && records.producerEpoch() == known.epoch()) {
-            AppendedBatch earlier = known.find(records.firstSequence(), records.lastSequence());
+            AppendedBatch earlier = copied.repeatedBy(records, known);
             if (earlier != null) {
                 return new AppendVerdict.Duplicate(earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs());
             }
@@ -130,7 +126,8 @@ public final class ProducerStateTable {
             }
         }
         if (rejected == null && origin == AppendOrigin.CLIENT) {
-            rejected = AppendRules.sequence(known, records, verifications.find(records.producerId()), partition);
+            rejected = AppendRules.sequence(
+                    copied.continuedBy(records, known), records, verifications.find(records.producerId()), partition);
         }
         if (rejected == null) {
             rejected = AppendRules.outsideTransaction(known, records, partition);
@@ -315,14 +312,14 @@ public final class ProducerStateTable {
      *
      * @param uniqueIdsFrom no id from here on belongs to producers of both clusters
      */
-    public void takeOver(long copiedEndOffset, long uniqueIdsFrom) {
-        this.copiedEndOffset = copiedEndOffset;
+    public void takeOver(CopiedPast past, long uniqueIdsFrom) {
+        copied = past;
         producers
                 .values()
                 .removeIf(state -> state.producerId() < uniqueIdsFrom
                         && state.hadMarker()
                         && !state.inTransaction()
-                        && state.lastOffset() < copiedEndOffset);
+                        && state.lastOffset() < past.endOffset());
         count();
     }
 
@@ -472,6 +469,11 @@ public final class ProducerStateTable {
 
     public Optional<ProducerView> producer(long producerId) {
         return Optional.ofNullable(producers.get(producerId)).map(ProducerState::toView);
+    }
+
+    /** True if the table knows which sequence the producer has to send next. */
+    public boolean knowsSequenceOf(long producerId) {
+        return producers.containsKey(producerId) && !copied.isOutdated(producers.get(producerId));
     }
 
     public int producerCount() {

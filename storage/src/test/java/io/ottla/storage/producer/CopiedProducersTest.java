@@ -15,7 +15,33 @@ class CopiedProducersTest {
     private final ProducerTestBed bed = new ProducerTestBed();
 
     private void takeOver() {
-        bed.table.takeOver(bed.nextOffset(), 1L << 40);
+        bed.table.takeOver(new CopiedPast(bed.nextOffset(), false), 1L << 40);
+    }
+
+    private void restoreThreeBatches() {
+        for (int sequence = 0; sequence < 3; sequence++) {
+            bed.append(PRODUCER, 0, sequence, 1);
+        }
+        bed.table.takeOver(new CopiedPast(bed.nextOffset(), true), 1L << 40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void afterARestoreAProducerGoesOnAtAnySequenceOnce(int epoch) {
+        restoreThreeBatches();
+
+        assertThat(bed.append(PRODUCER, 0, 2, 1)).isInstanceOf(AppendVerdict.Duplicate.class);
+        assertAccepted(bed.append(PRODUCER, epoch, 50, 1));
+        assertRejected(bed.append(PRODUCER, epoch, 52, 1), ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    }
+
+    @Test
+    void restoredSequencesOfAnotherTopicSwallowNoRecord() {
+        restoreThreeBatches();
+        bed.nowMs++;
+
+        assertAccepted(bed.append(PRODUCER, 0, 1, 1));
+        assertAccepted(bed.append(PRODUCER, 0, 2, 1));
     }
 
     @Test

@@ -87,6 +87,10 @@ public final class PrivateTags {
     @CarriedBy(ProduceRequest.class)
     public static final int CONDITIONAL_APPEND = 15_000;
 
+    /** Appends the batches of a backup at their own offsets. */
+    @CarriedBy(ProduceRequest.PartitionProduceData.class)
+    public static final int RESTORED_RANGE = 15_000;
+
     /** Holds the log epoch of a share group's state, or the kind of a write. */
     @CarriedBy({
         ReadShareGroupStateResponse.PartitionResult.class,

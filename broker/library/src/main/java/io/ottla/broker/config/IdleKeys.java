@@ -54,7 +54,7 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
                         TierKeys.NAMES::contains,
                         "tiered storage is off; it needs a store, and " + TierKeys.ENABLE + "=true");
             }
-        } else if (keys.has(TierKeys.ROOT) && new TierReader(keys.values(), values).isFolder()) {
+        } else if (keys.has(TierKeys.ROOT) && new TierReader(keys.values()).isFolder()) {
             warn(
                     key -> key.startsWith(TierKeys.STORAGE + "s3.") || key.startsWith(TierKeys.STORAGE + "aws."),
                     "the store is a folder");

@@ -92,7 +92,7 @@ public final class KeyPrefix {
     private static TierSettings with(Settings settings, String prefix) {
         Map<String, String> given = new LinkedHashMap<>(settings.configs().given());
         given.put(TierKeys.PREFIX, prefix);
-        return new TierReader(given, settings.configs().values()).read();
+        return new TierReader(given).read(settings.configs().values());
     }
 
     /** Tells the user of a choice, and returns it. */

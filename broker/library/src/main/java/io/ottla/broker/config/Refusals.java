@@ -33,7 +33,7 @@ final class Refusals {
             throw SettingsException.wrong(wrong.key(), wrong.value(), wrong.allowed());
         });
         if (values.booleanValue(TierKeys.ENABLE)) {
-            new TierReader(given, values).checkFeatures();
+            new TierReader(given).checkFeatures();
         }
         if (keys.has(PROVIDERS)) {
             if (!listeners.arePlain()) {

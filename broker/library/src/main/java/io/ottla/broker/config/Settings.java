@@ -126,7 +126,7 @@ public record Settings(
      */
     public Optional<TierSettings> tier() {
         return node.isBroker() && (Boolean) configs.get(TierKeys.ENABLE)
-                ? Optional.of(new TierReader(configs.given(), configs.values()).read())
+                ? Optional.of(new TierReader(configs.given()).read(configs.values()))
                 : Optional.empty();
     }
 

@@ -173,7 +173,7 @@ final class SettingsReader {
             MirrorSettings.of(given);
         }
         if (node.isBroker() && values.booleanValue(TierKeys.ENABLE)) {
-            new TierReader(given, values).read();
+            new TierReader(given).read(values);
         }
         if (given.containsKey(TestListener.KEY)) {
             TestListener.check(given, node, network);

@@ -20,11 +20,9 @@ final class TierReader {
     private static final long PART_BYTES_MIN = 5 << 20;
 
     private final Map<String, String> given;
-    private final ConfigValues values;
 
-    TierReader(Map<String, String> given, ConfigValues values) {
+    TierReader(Map<String, String> given) {
         this.given = given;
-        this.values = values;
     }
 
     /** Refuses the plug-ins and formats that Ottla lacks. Needs no secrets. */
@@ -69,8 +67,8 @@ final class TierReader {
         }
     }
 
-    TierSettings read() {
-        return TierSettings.of(namesFolder() ? folder() : s3(), text(TierKeys.PREFIX), values);
+    TierSettings read(ConfigValues values) {
+        return TierSettings.of(namesFolder() ? folder(values) : s3(), text(TierKeys.PREFIX), values);
     }
 
     private boolean namesFolder() {
@@ -88,7 +86,7 @@ final class TierReader {
         return has(TierKeys.BACKEND) ? text(TierKeys.BACKEND).equalsIgnoreCase(FOLDER) : has(TierKeys.ROOT);
     }
 
-    private StoreSettings folder() {
+    private StoreSettings folder(ConfigValues values) {
         need(TierKeys.BACKEND, TierKeys.ROOT);
         // As a relative path, such a value would put the only copy below the working folder.
         refuse(
@@ -110,7 +108,7 @@ final class TierReader {
         return new StoreSettings.Folder(root);
     }
 
-    private StoreSettings s3() {
+    StoreSettings s3() {
         need(TierKeys.BACKEND, TierKeys.BUCKET);
         need(TierKeys.ACCESS_KEY, TierKeys.SECRET_KEY);
         need(TierKeys.SECRET_KEY, TierKeys.ACCESS_KEY);

@@ -200,6 +200,7 @@ final class BrokerRole {
         signs.addAll(Signs.ofKept(keptOffsets()));
         signs.addAll(Signs.ofBudget(node.budget()));
         signs.addAll(Signs.ofMissingSources(partitions().views().current()));
+        signs.addAll(Signs.ofRestores(partitions().views().current()));
         tier.tiering().ifPresent(tiering -> signs.addAll(Signs.ofTier(tiering.snapshot())));
         network.tls()
                 .map(TlsEndpoints::certificates)

@@ -16,6 +16,7 @@ public final class Commands {
 
     static int run(String[] args, PrintStream out, PrintStream err) {
         return switch (args[0]) {
+            case "backup" -> new BackupProgram(out, err).run(args);
             case "balance", "drain" -> new BalanceProgram(out, err).run(args);
             case "certificates" -> new CertificatesProgram(System.getProperty("ottla.machine", ""), out, err).run(args);
             case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);

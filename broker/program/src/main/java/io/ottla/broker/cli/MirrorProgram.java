@@ -159,7 +159,7 @@ final class MirrorProgram extends ClientCommand {
         return OptionSpec.builder(name).description(description).build();
     }
 
-    private static OptionSpec.Builder pattern(String name, String description) {
+    static OptionSpec.Builder pattern(String name, String description) {
         return CommandLineModel.option(name, "PATTERN", description)
                 .type(String.class)
                 .converters(MirrorProgram::regularExpression);

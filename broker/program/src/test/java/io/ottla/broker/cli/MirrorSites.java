@@ -79,7 +79,7 @@ final class MirrorSites implements AutoCloseable {
         final Admin admin;
         private final Map<String, String> client;
 
-        private Site(Map<String, String> settings, Map<String, String> client) {
+        Site(Map<String, String> settings, Map<String, String> client) {
             Settings.Builder builder = Settings.builder()
                     .temporaryData()
                     .set("listeners", "PLAINTEXT://127.0.0.1:0")
@@ -212,7 +212,7 @@ final class MirrorSites implements AutoCloseable {
             admin.incrementalAlterConfigs(Map.of(resource, List.of(edit))).all().get();
         }
 
-        private void close() {
+        void close() {
             admin.close();
             broker.close();
         }

@@ -26,7 +26,7 @@ public record MirrorLags(Supplier<ClusterView> views) {
     }
 
     private Optional<TopicMirror> mirrorOf(String topic) {
-        return views.get().settingsOf(topic).mirror().filter(mirror -> !mirror.isPromoted());
+        return views.get().settingsOf(topic).mirror().filter(mirror -> !mirror.isPromoted() && !mirror.isRestore());
     }
 
     /**

@@ -195,8 +195,8 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     }
 
     private ByteBuffer read(int size, ApiKey api) throws IOException {
-        byte[] bytes = in.readNBytes(size);
-        if (bytes.length < size) {
+        byte[] bytes = new byte[size];
+        if (in.readNBytes(bytes, 0, size) < size) {
             throw new EOFException("the connection ended before the answer to " + api.apiName());
         }
         return ByteBuffer.wrap(bytes);

@@ -1,7 +1,9 @@
 package io.ottla.broker.peer.client;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.AlterShareGroupOffsetsRequest;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,9 @@ import java.util.stream.Stream;
  * static methods serve code that asks about many groups at once, or inside the process.
  */
 public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId, boolean isShare) {
+    private static final int FIRST_VERSION_WITH_MANY_GROUPS = 8;
+    private static final int GROUPS_OF_REQUEST_MAX = 200;
+
     /**
      * The place of a group in one partition.
      *
@@ -86,6 +92,53 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
                 ? in(brokers.ask(coordinator, starts(ids), DescribeShareGroupOffsetsResponse.class))
                 : in(brokers.ask(coordinator, commits(ids).requireStable(requireStable), OffsetFetchResponse.class));
         return groups.get(groupId);
+    }
+
+    /** Reads the offsets of groups of any type, by their ids. Works with Kafka 2.1 and later. */
+    public static Map<String, Reply<List<Row>>> ofAll(BrokerCalls brokers, int coordinator, List<Groups.Listed> listed)
+            throws IOException {
+        Map<String, Reply<List<Row>>> rows = new HashMap<>();
+        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST_MAX, listed)) {
+            List<String> shares = some.stream()
+                    .filter(Groups.Listed::isShare)
+                    .map(Groups.Listed::id)
+                    .toList();
+            if (!shares.isEmpty()) {
+                rows.putAll(in(brokers.ask(coordinator, starts(shares), DescribeShareGroupOffsetsResponse.class)));
+            }
+            List<String> others = some.stream()
+                    .filter(group -> !group.isShare())
+                    .map(Groups.Listed::id)
+                    .toList();
+            while (!others.isEmpty()) {
+                var answered = commitsOf(brokers, coordinator, others);
+                rows.putAll(answered);
+                others = others.subList(Math.clamp(answered.size(), 1, others.size()), others.size());
+            }
+        }
+        return rows;
+    }
+
+    /** Returns all groups, or only the first if the broker is older than Kafka 3.0. */
+    public static Map<String, Reply<List<Row>>> commitsOf(BrokerCalls brokers, int coordinator, List<String> ids)
+            throws IOException {
+        IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_GROUPS
+                ? commits(ids)
+                : new OffsetFetchRequest().groupId(ids.getFirst()).topics(null);
+        var answer = (OffsetFetchResponse)
+                brokers.send(coordinator, new BrokerCalls.Call(ApiKey.OFFSET_FETCH, request, true));
+        if (!answer.groups().isEmpty()) {
+            return in(answer);
+        }
+        List<Row> rows = new ArrayList<>();
+        for (var topic : answer.topics()) {
+            for (var each : topic.partitions()) {
+                var name = new TopicPartition(topic.name(), each.partitionIndex());
+                var offset = new Offset(name, Uuid.ZERO, each.committedOffset(), each.metadata());
+                rows.add(new Row(offset, Reply.of(each.errorCode(), null), -1, List.of()));
+            }
+        }
+        return Map.of(ids.getFirst(), Reply.of(rows, answer.errorCode(), null));
     }
 
     /** The request for all committed offsets of these groups. */

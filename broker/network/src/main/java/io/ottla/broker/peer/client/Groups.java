@@ -1,5 +1,7 @@
 package io.ottla.broker.peer.client;
 
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
 import io.ottla.wire.message.FindCoordinatorRequest;
@@ -8,9 +10,12 @@ import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Finds, lists and deletes groups of all types. See also {@link GroupMembers} and {@link GroupOffsets}. */
 public final class Groups {
+    private static final int FIRST_VERSION_WITH_MANY_KEYS = 4;
+
     private Groups() {}
 
     /** @param type as ListGroups names it. No other answer tells it */
@@ -23,10 +28,15 @@ public final class Groups {
     /** Finds a group's coordinator, which can then be asked by its id. */
     public static Reply<Integer> coordinatorOf(BrokerCalls brokers, String groupId) throws IOException {
         Topics.none(brokers);
-        var request = new FindCoordinatorRequest().coordinatorKeys(List.of(groupId));
-        var found = brokers.ask(BrokerCalls.ANY, request, FindCoordinatorResponse.class)
-                .coordinators()
-                .getFirst();
+        IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_KEYS
+                ? new FindCoordinatorRequest().coordinatorKeys(List.of(groupId))
+                : new FindCoordinatorRequest().key(groupId);
+        var answer = (FindCoordinatorResponse)
+                brokers.send(BrokerCalls.ANY, new BrokerCalls.Call(ApiKey.FIND_COORDINATOR, request, true));
+        if (answer.coordinators().isEmpty()) {
+            return Reply.of(answer.nodeId(), answer.errorCode(), answer.errorMessage());
+        }
+        var found = answer.coordinators().getFirst();
         return Reply.of(found.nodeId(), found.errorCode(), found.errorMessage());
     }
 

@@ -26,7 +26,7 @@ public final class Parts {
     }
 
     /** Splits a list into portions of at most this weight, in order. A heavier element is a portion by itself. */
-    static <T> List<List<T>> ofWeight(long weightMax, Collection<T> all, ToLongFunction<T> weightOf) {
+    public static <T> List<List<T>> ofWeight(long weightMax, Collection<T> all, ToLongFunction<T> weightOf) {
         List<List<T>> portions = new ArrayList<>();
         long room = 0;
         for (T element : all) {

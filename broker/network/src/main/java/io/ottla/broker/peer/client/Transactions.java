@@ -30,6 +30,16 @@ public final class Transactions {
                 .anyMatch(one -> one.errorCode() == ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code());
     }
 
+    /** Returns the producers whose transactions have no outcome yet, as far as the user may describe them. */
+    public static Reply<List<Long>> undecidedProducers(BrokerCalls brokers, int coordinator) throws IOException {
+        var listed = brokers.ask(
+                coordinator,
+                new ListTransactionsRequest().stateFilters(List.of(ONGOING)),
+                ListTransactionsResponse.class);
+        var ids = listed.transactionStates().stream().map(ListTransactionsResponse.TransactionState::producerId);
+        return Reply.of(ids.toList(), listed.errorCode(), null);
+    }
+
     /** Returns the open transactions that the user may describe. */
     public static Reply<List<Open>> open(BrokerCalls brokers, int coordinator) throws IOException {
         var listed = brokers.ask(

@@ -48,7 +48,9 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
             String name = reply.value().resource().name();
             Map<String, String> keys = reply.value().values();
             long delayMs = Long.parseLong(keys.getOrDefault(OttlaConfigKeys.DELIVERY_DELAY_MS, "0"));
-            TopicMirror.of(keys).ifPresent(mirror -> topics.add(new Topic(name, sizes.get(name), mirror, delayMs)));
+            TopicMirror.of(keys)
+                    .filter(mirror -> !mirror.isRestore())
+                    .ifPresent(mirror -> topics.add(new Topic(name, sizes.get(name), mirror, delayMs)));
         }
         return topics;
     }

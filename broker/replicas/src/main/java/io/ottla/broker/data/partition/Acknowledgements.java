@@ -30,9 +30,9 @@ final class Acknowledgements {
         waiting.add(batch.lastOffset() + 1, reply, to);
     }
 
-    void awaitCommit(PartitionLog log, Consumer<AppendReply> to) {
-        var reply = new AppendReply.Acknowledged(log.logEndOffset(), AppendReply.NONE, log.logStartOffset());
-        waitingForReplicas.add(log.logEndOffset(), reply, to);
+    void awaitCommit(long endOffset, long logStartOffset, Consumer<AppendReply> to) {
+        waitingForReplicas.add(
+                endOffset, new AppendReply.Acknowledged(endOffset, AppendReply.NONE, logStartOffset), to);
     }
 
     /** Computes the offset below which the leader's records wait for no flush. */

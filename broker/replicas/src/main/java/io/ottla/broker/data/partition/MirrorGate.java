@@ -51,7 +51,8 @@ final class MirrorGate {
             to.accept(new AppendReply.Acknowledged(AppendReply.NONE, AppendReply.NONE, AppendReply.NONE));
         } else if (mirror.state() == TopicMirror.State.PROMOTING) {
             hold(batch, nowMs);
-            refuse(batch, ErrorCode.NOT_ENOUGH_REPLICAS, "The topic is a mirror that is being promoted. Try again", to);
+            String state = mirror.isRestore() ? "being restored from a backup" : "a mirror that is being promoted";
+            refuse(batch, ErrorCode.NOT_ENOUGH_REPLICAS, "The topic is " + state + ". Try again", to);
         } else {
             String name = mirror.source().name();
             String reason = "The topic is a read-only mirror of the source " + name

@@ -2,6 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.storage.producer.CopiedPast;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.batch.TransactionMarker;
 import java.nio.ByteBuffer;
@@ -33,7 +34,9 @@ record MirrorTakeover(PartitionTable table, Partition partition, int leaderEpoch
         if (!(partition.log().health().isDamaged() && partition.leadership().replicated())) {
             open.forEach(this::abort);
         }
-        partition.log().producers().takeOver(copiedEnd, TopicMirror.PRODUCER_ID_MIN);
+        boolean isRestore =
+                partition.settings().mirror().filter(TopicMirror::isRestore).isPresent();
+        partition.log().producers().takeOver(new CopiedPast(copiedEnd, isRestore), TopicMirror.PRODUCER_ID_MIN);
         if (!open.isEmpty()) {
             turn.timers().at(turn.nowMs() + RETRY_MS, nowMs -> run());
         }

@@ -268,7 +268,12 @@ public final class Partition {
 
     /** Calls {@code to} when all records that are in the log now are committed, or the partition has another leader. */
     public void awaitCommit(Consumer<AppendReply> to) {
-        acknowledgements.awaitCommit(log, to);
+        acknowledgements.awaitCommit(log.logEndOffset(), log.logStartOffset(), to);
+    }
+
+    /** Like {@link #awaitCommit}, with the staged records. The reply has the {@link #lowWatermark}. */
+    void awaitCommitOfStaged(Consumer<AppendReply> to) {
+        acknowledgements.awaitCommit(log.stagedEndOffset(), lowWatermark(), to);
     }
 
     /**

@@ -74,6 +74,11 @@ public record TopicSettings(
         return mirror.isPresent() && !mirror.get().isPromoted();
     }
 
+    /** True until {@code ottla backup restore} has finished the topic. */
+    public boolean isBeingRestored() {
+        return isReadOnly() && mirror.orElseThrow().isRestore();
+    }
+
     /** {@code remote.storage.enable}. */
     public boolean isTiered() {
         return log.tier().isEnabled();

@@ -10,6 +10,8 @@ import io.ottla.wire.api.ErrorCode;
 final class BatchReply implements AppendReply.Receiver {
     private final Gather.Part<AppendReply> part;
     private final int item;
+
+    // Both are null for the batches of a restore, which have their offsets and so keep their order.
     private final IncomingBatch batch;
     private final RetryOrder order;
     private final ShardTurn turn;
@@ -37,6 +39,11 @@ final class BatchReply implements AppendReply.Receiver {
         this.wait = wait;
     }
 
+    /** For the batches of a restore. */
+    BatchReply(Gather.Part<AppendReply> part, int item, ShardTurn turn, FollowersWait wait) {
+        this(part, item, null, null, turn, wait);
+    }
+
     @Override
     public void accept(AppendReply reply) {
         if (wait != null) {
@@ -45,7 +52,7 @@ final class BatchReply implements AppendReply.Receiver {
                 deadline.cancel();
             }
         }
-        if (batch.sequence() != null && isSentAgain(reply) && !isAnswered()) {
+        if (batch != null && batch.sequence() != null && isSentAgain(reply) && !isAnswered()) {
             order.refused(batch, turn);
         }
         part.answer(item, reply);

@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
@@ -112,6 +113,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         if (request.acks() == ConditionalAppend.ACKS
                 && ConditionalAppend.in(request).isPresent()) {
             schemaAppends.get().handle(context, request, responder);
+            return;
+        }
+        if (request.acks() == RestoredRange.ACKS) {
+            new RestoreRequest(partitions, views.current(), context, request, responder).handle();
             return;
         }
         Unpack unpack = check == CompressionCheck.ALL

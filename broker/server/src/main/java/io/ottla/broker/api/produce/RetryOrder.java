@@ -90,7 +90,8 @@ final class RetryOrder {
 
     private static boolean knows(Partition partition, Writer writer) {
         return partition != null
-                && partition.log().producers().producer(writer.producerId()).isPresent();
+                && !partition.settings().isBeingRestored()
+                && partition.log().producers().knowsSequenceOf(writer.producerId());
     }
 
     private void keep(Writer writer, Refusal refusal) {

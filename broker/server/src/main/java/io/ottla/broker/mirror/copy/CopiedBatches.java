@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.copy;
 
+import io.ottla.broker.data.partition.Fillers;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.storage.log.append.StageResult;
@@ -7,7 +8,6 @@ import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerView;
-import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
@@ -24,12 +24,6 @@ final class CopiedBatches {
     static final String UNREADABLE_END = "the end of the mirror's log cannot be read yet";
 
     private static final Logger LOG = LoggerFactory.getLogger(CopiedBatches.class);
-
-    /** An empty batch spans at most this many offsets, so that a segment has room for records after it. */
-    private static final int FILLER_OFFSETS_MAX = 1 << 30;
-
-    /** Each of them may begin a segment. A wider gap is filled over several answers. */
-    private static final int FILLERS_MAX = 64;
 
     private final Partition partition;
     private final Lag lag;
@@ -255,12 +249,8 @@ final class CopiedBatches {
     private Optional<Setback> fill(long offset, long nowMs) {
         Optional<Setback> setback = Optional.empty();
         for (int count = 0; setback.isEmpty() && end() < offset; count++) {
-            ByteBuffer filler = new BatchBuilder()
-                    .baseOffset(end())
-                    .lastOffset(Math.min(offset, end() + FILLER_OFFSETS_MAX) - 1)
-                    .maxTimestamp(RecordBatch.NO_TIMESTAMP)
-                    .build();
-            setback = count < FILLERS_MAX
+            ByteBuffer filler = Fillers.first(end(), offset);
+            setback = count < Fillers.AT_ONCE_MAX
                     ? append(filler, false, nowMs)
                     : Setback.fault("it is on its way to offset " + offset);
         }

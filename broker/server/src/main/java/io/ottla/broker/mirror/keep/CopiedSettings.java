@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param dropped those that Ottla cannot take, and that applications may rely on
  * @param local the keys that are left out without harm to applications
  */
-record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, Set<String> local) {
+public record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, Set<String> local) {
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     private static final String DELETE_RETENTION = "delete.retention.ms";
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
@@ -58,7 +58,7 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
     /** A feature that Ottla lacks is not missed where it is turned off. */
     private static final Set<String> OFF = Set.of("", "false", "none", "disabled");
 
-    static CopiedSettings of(Configs.Described source) {
+    public static CopiedSettings of(Configs.Described source) {
         Map<String, String> copied = new TreeMap<>();
         Map<String, String> dropped = new TreeMap<>();
         Set<String> local = new TreeSet<>();
@@ -128,7 +128,7 @@ record CopiedSettings(Map<String, String> copied, Map<String, String> dropped, S
     }
 
     /** An older Kafka allows some values that this release refuses, such as tiny segments. */
-    private static boolean isValid(String key, String value) {
+    public static boolean isValid(String key, String value) {
         try {
             ConfigDefinitions.topic().get(key).parse(value);
             return true;

@@ -6,16 +6,9 @@ import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
-import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
-import io.ottla.wire.message.OffsetFetchRequest;
-import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,8 +24,6 @@ import java.util.stream.Stream;
 
 /** Reads the offsets that the source's groups have in the topics of mirrors. Works with Kafka 2.1 and later. */
 final class SourceGroups {
-    private static final int FIRST_VERSION_WITH_MANY_GROUPS = 8;
-    private static final int GROUPS_OF_REQUEST_MAX = 200;
 
     /** Kafka before 2.6 tells no state. */
     private static final Set<String> STATES_WITHOUT_MEMBERS = Set.of("", "Empty", "Dead");
@@ -138,7 +128,8 @@ final class SourceGroups {
 
     /** True if the source refuses the offsets of this group, which need not exist. Any broker checks the right first. */
     static boolean isHidden(BrokerCalls source, String id) throws IOException {
-        return commitsOf(source, BrokerCalls.ANY, List.of(id)).values().stream().anyMatch(Reply::isForbidden);
+        return GroupOffsets.commitsOf(source, BrokerCalls.ANY, List.of(id)).values().stream()
+                .anyMatch(Reply::isForbidden);
     }
 
     private void checkLeaders() {
@@ -166,51 +157,10 @@ final class SourceGroups {
         byChoice.get(false).forEach(group -> unwanted.add(group.id()));
         List<Groups.Listed> listed = byChoice.get(true);
         listed.forEach(group -> wantedIds.add(group.id()));
-        Map<String, Reply<List<GroupOffsets.Row>>> rows = new HashMap<>();
-        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST_MAX, listed)) {
-            List<String> shares = some.stream()
-                    .filter(Groups.Listed::isShare)
-                    .map(Groups.Listed::id)
-                    .toList();
-            if (!shares.isEmpty()) {
-                rows.putAll(GroupOffsets.in(round.source.ask(
-                        coordinator, GroupOffsets.starts(shares), DescribeShareGroupOffsetsResponse.class)));
-            }
-            List<String> others = some.stream()
-                    .filter(group -> !group.isShare())
-                    .map(Groups.Listed::id)
-                    .toList();
-            while (!others.isEmpty()) {
-                var answered = commitsOf(round.source, coordinator, others);
-                rows.putAll(answered);
-                others = others.subList(Math.clamp(answered.size(), 1, others.size()), others.size());
-            }
-        }
+        var rows = GroupOffsets.ofAll(round.source, coordinator, listed);
         listed.stream()
                 .filter(group -> rows.containsKey(group.id()))
                 .forEach(group -> add(group, rows.get(group.id())));
-    }
-
-    /** Returns all groups, or only the first if the source is older than Kafka 3.0. */
-    private static Map<String, Reply<List<GroupOffsets.Row>>> commitsOf(
-            BrokerCalls source, int coordinator, List<String> ids) throws IOException {
-        IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_GROUPS
-                ? GroupOffsets.commits(ids)
-                : new OffsetFetchRequest().groupId(ids.getFirst()).topics(null);
-        var answer = (OffsetFetchResponse)
-                source.send(coordinator, new BrokerCalls.Call(ApiKey.OFFSET_FETCH, request, true));
-        if (!answer.groups().isEmpty()) {
-            return GroupOffsets.in(answer);
-        }
-        List<GroupOffsets.Row> rows = new ArrayList<>();
-        for (var topic : answer.topics()) {
-            for (var each : topic.partitions()) {
-                var name = new TopicPartition(topic.name(), each.partitionIndex());
-                var offset = new GroupOffsets.Offset(name, Uuid.ZERO, each.committedOffset(), each.metadata());
-                rows.add(new GroupOffsets.Row(offset, Reply.of(each.errorCode(), null), -1, List.of()));
-            }
-        }
-        return Map.of(ids.getFirst(), Reply.of(rows, answer.errorCode(), null));
     }
 
     private void add(Groups.Listed group, Reply<List<GroupOffsets.Row>> rows) {

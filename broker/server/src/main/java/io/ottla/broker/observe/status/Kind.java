@@ -39,6 +39,7 @@ public enum Kind {
     MIRROR_SOURCE_MISSING(Level.WARNING, "docs/mirrors.md#start"),
     MIRROR_BEHIND(Level.WARNING, "docs/mirrors.md#watch-it"),
     MIRROR_INCOMPLETE(Level.WARNING, "docs/mirrors.md#watch-it"),
+    RESTORE_UNFINISHED(Level.WARNING, "docs/backups.md#restore"),
     RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),
     SLOW_READERS(Level.WARNING, "docs/recovery.md#slow-readers"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),

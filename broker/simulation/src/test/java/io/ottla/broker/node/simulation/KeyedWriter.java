@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Writes new values for a few keys, to a topic that compaction or retention keeps short. Such a log has gaps and a
@@ -107,11 +108,13 @@ final class KeyedWriter extends SimulatedClient {
 
     /** The offset of each key's value in a log. Records of transactions do not count. */
     static Map<String, Long> values(StoredFiles files, Path folder, long fromOffset) {
+        return values(
+                files.segmentsIn(folder).stream().flatMap(segment -> files.batches(segment).stream()), fromOffset);
+    }
+
+    static Map<String, Long> values(Stream<RecordBatch> batches, long fromOffset) {
         Map<String, Long> values = new TreeMap<>();
-        files.segmentsIn(folder).stream()
-                .flatMap(segment -> files.batches(segment).stream())
-                .filter(batch ->
-                        batch.baseOffset() >= fromOffset && batch.recordCount() > 0 && !batch.isTransactional())
+        batches.filter(batch -> batch.baseOffset() >= fromOffset && batch.recordCount() > 0 && !batch.isTransactional())
                 .forEach(batch -> values.compute(
                         keyOf(batch),
                         (key, before) -> ofRecord(batch, only -> only.value() == null) ? null : batch.baseOffset()));

@@ -60,6 +60,7 @@ record SignRules(int brokerId, Sign sign) {
             case MIRROR_INCOMPLETE -> mirrorIncomplete();
             case MIRROR_LEFT_RECORDS -> leftRecords();
             case MIRROR_NO_SOURCE -> sourceMissing();
+            case RESTORE_UNFINISHED -> restoreUnfinished();
         };
     }
 
@@ -267,6 +268,15 @@ record SignRules(int brokerId, Sign sign) {
                 .because("The cluster has mirrors of that source, but the broker's settings lack "
                         + Signs.addressKeyOf(sign.detail()) + ".")
                 .remedy("Add the source's keys, and restart the broker. Or promote or delete the mirrors.");
+    }
+
+    private Finding restoreUnfinished() {
+        String topics =
+                Words.firstOf(sign.partition().map(TopicPartition::topic).orElse("a topic"), sign.amount());
+        return of(Kind.RESTORE_UNFINISHED, "The restore of " + topics + " has not ended")
+                .because(
+                        "'ottla backup restore' still runs, was interrupted, or has met a damaged object. Producers have to wait.")
+                .remedy("Unless it still runs, repeat that command. Or delete the topic.");
     }
 
     private Finding leftRecords() {

@@ -79,6 +79,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         MIRROR_LEFT_RECORDS,
         /** The cluster has mirrors of a source that the broker's settings lack. The detail is the source. */
         MIRROR_NO_SOURCE,
+        /** Counts the topics that a restore from a backup has yet to finish. */
+        RESTORE_UNFINISHED,
         /** A key holds up a share group. The detail is the offset of its first unfinished record, a blank, and the key. */
         KEY_HOLDS_UP
     }

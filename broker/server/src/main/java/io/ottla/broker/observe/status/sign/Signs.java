@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the signs in the state of a broker's parts. */
 public final class Signs {
@@ -105,12 +106,23 @@ public final class Signs {
         Set<String> given = view.fileConfigs().given().keySet();
         return view.ofTopics().values().stream()
                 .flatMap(settings -> settings.mirror().stream())
-                .filter(mirror -> !mirror.isPromoted())
+                .filter(mirror -> !mirror.isPromoted() && !mirror.isRestore())
                 .map(mirror -> mirror.source().name())
                 .distinct()
                 .filter(name -> given.stream().noneMatch(addressKeyOf(name)::equalsIgnoreCase))
                 .sorted()
                 .map(name -> Sign.ofBroker(Sign.Type.MIRROR_NO_SOURCE, 1, name))
+                .toList();
+    }
+
+    /** Each topic is told by the leader of its first partition. */
+    public static List<Sign> ofRestores(ClusterView view) {
+        return view.ofTopics().entrySet().stream()
+                .filter(each -> each.getValue().isBeingRestored())
+                .flatMap(each -> Stream.ofNullable(view.image().topics().topic(each.getKey())))
+                .filter(topic ->
+                        topic.partition(0) != null && topic.partition(0).leader() == view.nodeId())
+                .map(topic -> Sign.ofPartition(Sign.Type.RESTORE_UNFINISHED, new TopicPartition(topic.name(), 0)))
                 .toList();
     }
 

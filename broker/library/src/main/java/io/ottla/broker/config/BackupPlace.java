@@ -1,0 +1,67 @@
+package io.ottla.broker.config;
+
+import io.ottla.storage.object.StoreSettings;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The folder or the bucket of a backup.
+ *
+ * @param prefix begins each key. It is empty, or ends with a slash
+ */
+public record BackupPlace(StoreSettings store, String prefix) {
+    private static final Pattern BUCKET = Pattern.compile("s3://([^/]+)/*(.*?)/*");
+
+    /** As a relative path, such a text would put the backup below the working folder. */
+    private static final Pattern NO_FOLDER = Pattern.compile("\\s*|([~\"']|\\w{2,}:/).*");
+
+    /**
+     * @param path a folder, or {@code s3://bucket/prefix}
+     * @param storeConfig a file with the keys {@code rsm.config.storage.*}, as for tiered storage
+     * @throws SettingsException when the path or a key is wrong
+     */
+    public static BackupPlace of(String path, Optional<Path> storeConfig) {
+        Matcher bucket = BUCKET.matcher(path);
+        if (bucket.matches()) {
+            Map<String, String> given = storeConfig.map(BackupPlace::keysIn).orElse(Map.of());
+            StoreSettings store =
+                    SettingsReader.withoutVariables(given, System.getenv(), keys -> bucket(bucket.group(1), keys));
+            return new BackupPlace(store, bucket.group(2).isEmpty() ? "" : bucket.group(2) + "/");
+        }
+        if (NO_FOLDER.matcher(path).matches()) {
+            throw new SettingsException("--path needs a folder without ~ or quotes, or s3://bucket/prefix");
+        }
+        return new BackupPlace(new StoreSettings.Folder(StorageSettings.absolute("--path", path)), "");
+    }
+
+    /** Refuses misspelt keys. Without its endpoint, the backup would go to Amazon. */
+    private static Map<String, String> keysIn(Path file) {
+        Map<String, String> keys = PropertiesFile.read(file).values();
+        for (String key : keys.keySet()) {
+            boolean isKnown = TierKeys.NAMES.contains(key) || key.matches(TierKeys.OF_PLUGIN + ".*");
+            Optional<String> meant = TierKeys.atAnotherLevel(key);
+            if (!isKnown && (key.startsWith(TierKeys.STORAGE) || meant.isPresent())) {
+                throw new SettingsException(file + " has the unknown key " + Secrets.hiddenInKey(key)
+                        + meant.map(name -> "; did you mean " + name + "?").orElse(""));
+            }
+        }
+        return keys;
+    }
+
+    private static StoreSettings bucket(String name, Map<String, String> given) {
+        Map<String, String> keys = new TreeMap<>(given);
+        keys.put(TierKeys.BUCKET, name);
+        TierReader reader = new TierReader(keys);
+        reader.checkFeatures();
+        return reader.s3();
+    }
+
+    @Override
+    public String toString() {
+        return store + (prefix.isEmpty() ? "" : ", prefix " + prefix);
+    }
+}

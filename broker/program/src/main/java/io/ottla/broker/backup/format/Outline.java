@@ -1,0 +1,56 @@
+package io.ottla.broker.backup.format;
+
+import io.ottla.storage.json.JsonFields;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The first line of a point. It suffices to list, choose and prune points.
+ *
+ * @param topicIds by the topics' names
+ * @param incompleteTopics those that lack records from before the point's time
+ * @param problems the reasons why the point is incomplete
+ */
+public record Outline(
+        long timeMs,
+        Map<String, Uuid> topicIds,
+        int partitions,
+        List<Index> indexes,
+        List<String> incompleteTopics,
+        List<String> problems) {
+    /** @throws IllegalArgumentException when any part of the point is damaged */
+    public static Outline parse(byte[] point) {
+        return JsonLines.read(point, lines -> of(lines.next()));
+    }
+
+    public boolean isComplete() {
+        return problems.isEmpty();
+    }
+
+    /** The size of the point's packs. Other points share most of them. */
+    public long bytes() {
+        return indexes.stream().mapToLong(Index::packBytes).sum();
+    }
+
+    JsonObject toJson() {
+        return new JsonObject()
+                .put("timeMs", timeMs)
+                .put("topics", JsonLines.of(topicIds))
+                .put("partitions", partitions)
+                .put("indexes", indexes, Index::toJson)
+                .putTexts("incompleteTopics", incompleteTopics)
+                .putTexts("problems", problems);
+    }
+
+    static Outline of(JsonFields json) {
+        return new Outline(
+                json.number("timeMs"),
+                JsonLines.map(json, "topics", Uuid::parse),
+                json.integer("partitions"),
+                JsonLines.list(json, "indexes", Index::of),
+                JsonLines.texts(json, "incompleteTopics"),
+                JsonLines.texts(json, "problems"));
+    }
+}

@@ -1,0 +1,44 @@
+package io.ottla.broker.backup.format;
+
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonFields;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** @param offsets each has both the name and the id of its topic */
+public record SavedGroup(String id, boolean isShare, List<GroupOffsets.Offset> offsets, Map<String, String> settings) {
+    JsonObject toJson() {
+        return new JsonObject()
+                .put("group", id)
+                .put("share", isShare)
+                .put("offsets", offsets, SavedGroup::jsonOf)
+                .put("settings", JsonLines.of(settings));
+    }
+
+    private static JsonObject jsonOf(GroupOffsets.Offset offset) {
+        return new JsonObject()
+                .put("topic", offset.partition().topic())
+                .put("id", offset.topicId().toString())
+                .put("partition", offset.partition().partition())
+                .put("offset", offset.next())
+                .put("metadata", Objects.requireNonNullElse(offset.metadata(), ""));
+    }
+
+    static SavedGroup of(JsonFields json) {
+        return new SavedGroup(
+                json.text("group"),
+                json.get("share", Boolean.class),
+                JsonLines.list(json, "offsets", SavedGroup::offsetOf),
+                JsonLines.map(json, "settings", text -> text));
+    }
+
+    private static GroupOffsets.Offset offsetOf(JsonFields json) {
+        var partition = new TopicPartition(json.text("topic").intern(), json.integer("partition"));
+        return new GroupOffsets.Offset(
+                partition, Uuid.parse(json.text("id")), json.number("offset"), json.text("metadata"));
+    }
+}

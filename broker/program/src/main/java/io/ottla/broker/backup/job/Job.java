@@ -1,0 +1,128 @@
+package io.ottla.broker.backup.job;
+
+import io.ottla.broker.peer.client.ClientClock;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** One run of a command. It belongs to the command's thread, but work in the background may use its retries. */
+public final class Job {
+    private static final long PROGRESS_EVERY_MS = 2_000;
+
+    private final ClientClock clock;
+    private final RandomGenerator random;
+    private final Limits limits;
+    private final Executor background;
+    private final Consumer<String> out;
+    private final Set<String> problems = new LinkedHashSet<>();
+    private long progressMs;
+
+    /** Work that asks a broker or the store. */
+    public interface Step<R> {
+        R run() throws IOException, InterruptedException;
+    }
+
+    /** A step without a result. */
+    public interface Action {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** @param background reads or writes one pack while the command talks to the brokers */
+    public Job(ClientClock clock, RandomGenerator random, Limits limits, Executor background, Consumer<String> out) {
+        this.clock = clock;
+        this.random = random;
+        this.limits = limits;
+        this.background = background;
+        this.out = out;
+        this.progressMs = clock.steadyMs();
+    }
+
+    public ClientClock clock() {
+        return clock;
+    }
+
+    public RandomGenerator random() {
+        return random;
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    public void say(String line) {
+        out.accept(line);
+    }
+
+    /** Prints a line on the progress, if the last one is some time ago. */
+    public void progress(Supplier<String> line) {
+        if (clock.steadyMs() - progressMs >= PROGRESS_EVERY_MS) {
+            progressMs = clock.steadyMs();
+            say("  " + line.get());
+        }
+    }
+
+    /** Notes a failure after which the command goes on, and ends with an error. */
+    public void problem(String text) {
+        problems.add(text);
+    }
+
+    public List<String> problems() {
+        return List.copyOf(problems);
+    }
+
+    public Patience patience() {
+        return new Patience(clock, limits.patienceMs());
+    }
+
+    /** Repeats a step until it succeeds, fails for good, or has used up the patience. */
+    public <R> R ask(Step<R> step) throws IOException, InterruptedException {
+        for (Patience patience = patience(); ; patience.pause()) {
+            try {
+                return step.run();
+            } catch (IOException failure) {
+                if (failure instanceof LastingException || patience.isOver()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** Like {@link #ask}. */
+    public void insist(Action action) throws IOException, InterruptedException {
+        ask(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    /** Begins a step in the background, and returns the step that waits for its result. */
+    public <R> Step<R> begin(Step<R> step) throws IOException, InterruptedException {
+        FutureTask<R> task = new FutureTask<>(step::run);
+        background.execute(task);
+        if (task.isDone()) {
+            R result = await(task);
+            return () -> result;
+        }
+        return () -> await(task);
+    }
+
+    private static <R> R await(FutureTask<R> task) throws IOException, InterruptedException {
+        try {
+            return task.get();
+        } catch (ExecutionException failed) {
+            switch (failed.getCause()) {
+                case IOException cause -> throw cause;
+                case InterruptedException cause -> throw cause;
+                case Error cause -> throw cause;
+                default -> throw new IllegalStateException(failed);
+            }
+        }
+    }
+}

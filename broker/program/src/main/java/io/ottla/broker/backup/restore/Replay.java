@@ -1,0 +1,120 @@
+package io.ottla.broker.backup.restore;
+
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Pack;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.backup.store.PackContent;
+import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BrokerCalls;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Reads the packs of a point in order, and gives each extent to its partition. The next pack is read meanwhile. For one use. */
+final class Replay {
+    private final BackupStore store;
+    private final Job job;
+    private final Sender sender;
+    private final Map<Long, Feed> byCopy = new LinkedHashMap<>();
+    private final long beganMs;
+    private long bytes;
+
+    Replay(BackupStore store, BrokerCalls brokers, List<Target> topics) {
+        this.store = store;
+        this.job = store.job();
+        this.sender = new Sender(brokers, job);
+        this.beganMs = job.clock().steadyMs();
+        for (Target topic : topics) {
+            for (int partition = 0; partition < topic.saved().logs().size(); partition++) {
+                Feed feed = new Feed(topic, partition);
+                byCopy.put(feed.saved.copy(), feed);
+            }
+        }
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns the names of the topics that lack records. The job's problems tell why. */
+    Set<String> run(List<Index> indexes) throws IOException, InterruptedException {
+        sender.deliver(byCopy.values());
+        Job.Step<PackContent> reading = () -> new PackContent(Map.of(), Optional.empty());
+        for (Index index : byCopy.isEmpty() ? List.<Index>of() : indexes) {
+            for (Pack pack : packsOf(index)) {
+                Pack needed = pack.only(extent -> byCopy.containsKey(extent.copy())
+                        && byCopy.get(extent.copy()).needs(extent));
+                if (!needed.extents().isEmpty()) {
+                    PackContent earlier = reading.run();
+                    reading = job.begin(() -> PackContent.read(store, needed));
+                    send(earlier);
+                }
+            }
+        }
+        send(reading.run());
+        byCopy.values().forEach(feed -> feed.addEnd(job.clock().nowMs()));
+        sender.deliver(byCopy.values());
+        return conclude();
+    }
+
+    /** The partitions that needed a damaged object notice the hole. */
+    private List<Pack> packsOf(Index index) throws IOException, InterruptedException {
+        try {
+            return store.packs(index);
+        } catch (DamageException damage) {
+            job.problem(damage.getMessage());
+            return List.of();
+        }
+    }
+
+    private void send(PackContent content) throws IOException, InterruptedException {
+        content.damage().ifPresent(job::problem);
+        Set<Feed> fed = new LinkedHashSet<>();
+        content.intact().forEach((extent, batches) -> {
+            Feed feed = byCopy.get(extent.copy());
+            feed.add(extent, batches);
+            fed.add(feed);
+            bytes += extent.bytes();
+        });
+        sender.deliver(fed);
+        job.progress(this::progress);
+    }
+
+    private String progress() {
+        long perSecond = bytes * 1_000 / Math.max(1, job.clock().steadyMs() - beganMs);
+        long left = byCopy.values().stream().mapToLong(Feed::offsetsLeft).sum();
+        return "restored " + Shown.bytes(bytes) + ", " + Shown.bytes(perSecond) + "/s; " + Words.some(left, "offset")
+                + " left";
+    }
+
+    private Set<String> conclude() {
+        Map<String, List<String>> byFault = new TreeMap<>();
+        Set<String> failedTopics = new TreeSet<>();
+        List<String> aborted = new ArrayList<>();
+        for (Feed feed : byCopy.values()) {
+            if (feed.hasFailed()) {
+                byFault.computeIfAbsent(feed.fault(), first -> new ArrayList<>())
+                        .add(feed.name.toString());
+                failedTopics.add(feed.name.topic());
+            } else if (!feed.saved.open().isEmpty()) {
+                aborted.add(feed.name.toString());
+            }
+        }
+        byFault.forEach((fault, names) -> job.problem("cannot restore " + Names.shown(names) + ": " + fault));
+        if (!aborted.isEmpty()) {
+            job.say("Aborted the transactions that were open at the point, in " + Names.shown(aborted) + ".");
+        }
+        return failedTopics;
+    }
+}

@@ -1,0 +1,164 @@
+package io.ottla.broker.backup.restore;
+
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** One run of {@code ottla backup restore}. It changes nothing unless the cluster can take all wanted topics. */
+public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
+    /** A promotion writes a record for each partition, and the controller takes up to 10,000 at once. */
+    private static final int RECORDS_OF_REQUEST_MAX = 5_000;
+
+    /** @param restored the topics that take records now; after a dry run, those that would */
+    public record Result(long pointMs, List<String> restored, long bytes) {
+        public JsonObject toJson() {
+            return new JsonObject()
+                    .put("time", Shown.time(pointMs))
+                    .put("timeMs", pointMs)
+                    .putTexts("restored", restored)
+                    .put("bytes", bytes);
+        }
+    }
+
+    public Result run() throws IOException, InterruptedException {
+        // These first requests are not repeated, so that a wrong address or login shows at once.
+        String clusterId = store.open();
+        Topics.none(brokers);
+        Map<String, LiveTopic> live = job().ask(() -> LiveTopic.read(brokers, Topics.all(brokers), wish::mayCreate));
+        Point point = new PointChoice(store, wish)
+                .find(live.values().stream()
+                        .flatMap(topic -> topic.unfinished().stream())
+                        .filter(source -> source.clusterId().equals(clusterId))
+                        .map(TopicMirror.Source::createdMs)
+                        .findFirst());
+        long pointMs = point.outline().timeMs();
+        job().say("The point " + Shown.time(pointMs) + " is "
+                + Words.span(Math.max(0, job().clock().nowMs() - pointMs)) + " old.");
+        point.outline().problems().forEach(problem -> job().say("It is INCOMPLETE: " + problem));
+        Map<String, SavedTopic> chosen = chosenIn(point);
+        Creation creation = new Creation(brokers, job(), clusterId, pointMs);
+        List<Target> targets = begunAmong(chosen, live, creation);
+        List<Creation.Plan> plans = new ArrayList<>();
+        for (String name :
+                chosen.keySet().stream().filter(each -> !live.containsKey(each)).toList()) {
+            plans.add(job().ask(() -> creation.plan(name, chosen.get(name))));
+            job().progress(() -> "checked " + plans.size() + " of " + chosen.size() + " topics");
+        }
+        creation.tellDepartures();
+        new AccessReturn(brokers, job(), wish).run(point.access());
+        if (wish.has(Wish.Option.DRY_RUN)) {
+            chosen.forEach((name, saved) -> job().say("Would restore " + describe(name, saved) + "."));
+            return new Result(pointMs, List.copyOf(chosen.keySet()), 0);
+        }
+        for (Creation.Plan plan : plans) {
+            targets.add(job().ask(() -> creation.create(plan)));
+            job().progress(() -> "created " + targets.size() + " of " + chosen.size() + " topics");
+        }
+        return fill(targets, point);
+    }
+
+    private Job job() {
+        return store.job();
+    }
+
+    /** Returns the topics by their new names. The schemas come first, before a registry makes their topic anew. */
+    private Map<String, SavedTopic> chosenIn(Point point) {
+        Map<String, SavedTopic> saved =
+                point.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
+        Map<String, SavedTopic> chosen =
+                new TreeMap<>(Comparator.comparing((String name) -> !name.equals(SchemaTopic.NAME))
+                        .thenComparing(Comparator.naturalOrder()));
+        wish.namesIn(point.outline()).forEach((name, savedName) -> chosen.put(name, saved.get(savedName)));
+        return chosen;
+    }
+
+    /** Returns the topics of an earlier attempt, and refuses any other that exists. */
+    private static List<Target> begunAmong(
+            Map<String, SavedTopic> chosen, Map<String, LiveTopic> live, Creation creation) throws LastingException {
+        List<Target> begun = new ArrayList<>();
+        List<String> taken = new ArrayList<>();
+        chosen.forEach((name, saved) -> {
+            LiveTopic topic = live.get(name);
+            if (topic != null && topic.isFrom(creation.sourceOf(saved))) {
+                begun.add(new Target(name, topic.id(), saved, topic.unfinished().isEmpty()));
+            } else if (topic != null) {
+                taken.add(name);
+            }
+        });
+        if (!taken.isEmpty()) {
+            throw Creation.taken(taken);
+        }
+        return begun;
+    }
+
+    private static String describe(String name, SavedTopic saved) {
+        long offsets = saved.logs().stream()
+                .mapToLong(log -> log.endOffset() - log.startOffset())
+                .sum();
+        return saved.name() + (name.equals(saved.name()) ? "" : " as " + name) + ", with "
+                + Words.some(offsets, "offset") + " in "
+                + Words.some(saved.logs().size(), "partition");
+    }
+
+    private Result fill(List<Target> targets, Point point) throws IOException, InterruptedException {
+        Replay replay = new Replay(
+                store,
+                brokers,
+                targets.stream().filter(topic -> !topic.isFinished()).toList());
+        Set<String> failed = replay.run(point.outline().indexes());
+        List<Target> whole =
+                targets.stream().filter(topic -> !failed.contains(topic.name())).toList();
+        new GroupReturn(brokers, job(), whole).run(point.groups(), wish.topics().isEmpty());
+        List<Target> unfinished =
+                whole.stream().filter(topic -> !topic.isFinished()).toList();
+        for (List<Target> some : Parts.ofWeight(
+                RECORDS_OF_REQUEST_MAX,
+                unfinished,
+                topic -> 1L + topic.saved().logs().size())) {
+            job().insist(() -> promote(some));
+        }
+        whole.forEach(topic -> job().say(
+                        topic.isFinished()
+                                ? topic.name() + " was restored from this point before, and stays as it is."
+                                : "Restored " + describe(topic.name(), topic.saved()) + "."));
+        if (!failed.isEmpty()) {
+            job().problem("these topics are unfinished, and take no records: " + Names.shown(failed)
+                    + ". Repeat the command, or delete them and choose another point");
+        }
+        return new Result(
+                point.outline().timeMs(), whole.stream().map(Target::name).toList(), replay.bytes());
+    }
+
+    private void promote(List<Target> topics) throws IOException {
+        Map<ConfigResource, List<AlterableConfig>> edits = new LinkedHashMap<>();
+        var edit = Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.PROMOTED.id());
+        topics.forEach(topic -> edits.put(ConfigResource.topic(topic.name()), List.of(edit)));
+        for (var reply : Configs.changeAll(brokers, edits, false).entrySet()) {
+            LastingException.check("open the topic " + reply.getKey().name() + " for producers", reply.getValue());
+        }
+    }
+}

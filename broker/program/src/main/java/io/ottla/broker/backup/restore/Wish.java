@@ -1,0 +1,42 @@
+package io.ottla.broker.backup.restore;
+
+import io.ottla.broker.backup.format.Outline;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The user's choice for a restore.
+ *
+ * @param topics the name in the backup for each name in the cluster; empty for all topics
+ * @param untilMs the latest time that the point may have
+ */
+public record Wish(
+        Map<String, String> topics, Predicate<String> isExcluded, Optional<Long> untilMs, Set<Option> options) {
+    public enum Option {
+        ACLS,
+        QUOTAS,
+        ACCEPT_INCOMPLETE,
+        DRY_RUN
+    }
+
+    boolean has(Option option) {
+        return options.contains(option);
+    }
+
+    /** Like {@link #topics}, for one point. Named topics are there even if the point lacks them. */
+    Map<String, String> namesIn(Outline point) {
+        Map<String, String> names = new TreeMap<>(topics);
+        if (topics.isEmpty()) {
+            point.topicIds().keySet().forEach(name -> names.put(name, name));
+        }
+        names.values().removeIf(isExcluded);
+        return names;
+    }
+
+    boolean mayCreate(String name) {
+        return topics.isEmpty() ? !isExcluded.test(name) : topics.containsKey(name);
+    }
+}

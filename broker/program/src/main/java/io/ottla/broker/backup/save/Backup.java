@@ -1,0 +1,181 @@
+package io.ottla.broker.backup.save;
+
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.format.SavedAccess;
+import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.backup.format.TopicFacts;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.upkeep.Pruning;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BackupMark;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.storage.object.ObjectBody;
+import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One run of {@code ottla backup create}. The point is incomplete if the job has problems by then. */
+public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
+    /** The offsets of one request become one batch. */
+    private static final int OFFSETS_OF_REQUEST_MAX = 1_000;
+
+    /**
+     * @param isFull true to copy all records anew
+     * @param keepWithinMs older points are deleted
+     * @param maxAgeMs the age of the point from which the cluster warns. Empty keeps the last run's limit
+     */
+    public record Order(
+            Predicate<String> topics,
+            boolean isFull,
+            long bytesPerSecond,
+            Optional<Long> keepWithinMs,
+            Optional<Long> maxAgeMs) {
+        /** All topics, without limits. */
+        public static final Order ALL =
+                new Order(any -> true, false, Long.MAX_VALUE, Optional.empty(), Optional.empty());
+    }
+
+    /** @param missedOffsets those that the cluster deleted before a run saved them */
+    public record Result(Outline point, long copiedBytes, long missedOffsets) {
+        public JsonObject toJson() {
+            return new JsonObject()
+                    .put("time", Shown.time(point.timeMs()))
+                    .put("timeMs", point.timeMs())
+                    .put("complete", point.isComplete())
+                    .put("topics", point.topicIds().size())
+                    .put("partitions", point.partitions())
+                    .put("copiedBytes", copiedBytes)
+                    .put("missedOffsets", missedOffsets);
+        }
+    }
+
+    public Result run() throws IOException, InterruptedException {
+        // These first requests are not repeated, so that a wrong address or login shows at once.
+        Offers offers = Offers.of(brokers);
+        store.claim(String.valueOf(Topics.none(brokers).clusterId()));
+        Checkpoints checkpoints = new Checkpoints(store);
+        Draft draft = begin(offers, checkpoints.base(order.isFull()));
+        long copiedBytes = new Passes(offers, job(), draft, checkpoints, order.bytesPerSecond()).run();
+        draft.repackIfDue();
+        Point point = draft.toPoint();
+        store.put(draft.run().pointKey(), ObjectBody.of(point.toBytes()));
+        checkpoints.dropLast();
+        Outline outline = point.outline();
+        job().say("Saved the " + (outline.isComplete() ? "" : "INCOMPLETE ") + "point " + Shown.time(outline.timeMs())
+                + ": "
+                + Words.some(outline.topicIds().size(), "topic") + ", " + Words.some(outline.partitions(), "partition")
+                + " and "
+                + Words.some(point.groups().size(), "group") + ". New: " + Shown.bytes(copiedBytes) + " of "
+                + Shown.bytes(outline.bytes()) + ".");
+        if (outline.isComplete()) {
+            tellCluster(point);
+            prune(point);
+        }
+        return new Result(outline, copiedBytes, draft.tally.missedOffsets());
+    }
+
+    private Job job() {
+        return store.job();
+    }
+
+    private Draft begin(Offers offers, Point base) throws IOException, InterruptedException {
+        var run = new RunId(job().clock().nowMs(), job().random().nextInt());
+        List<TopicFacts> topics = job().ask(() -> new TopicSurvey(brokers, job(), base).read(order.topics()));
+        if (topics.isEmpty()) {
+            job().say(
+                            "There is no topic to save. If you expect some, check --topics, --exclude and the user's rights.");
+        }
+        SavedAccess access = job().ask(offers::access);
+        if (access.acls().isEmpty()) {
+            job().say("The ACLs are not saved. For them, the user needs Describe on the cluster.");
+        }
+        return new Draft(run, store, base, topics, access);
+    }
+
+    /** Commits the point's ends, from which the cluster knows the backup's lag and age. */
+    private void tellCluster(Point point) throws InterruptedException {
+        try {
+            job().insist(() -> commit(point));
+        } catch (IOException failure) {
+            job().say("The cluster cannot watch the age of this backup: " + failure.getMessage());
+        }
+    }
+
+    private void commit(Point point) throws IOException {
+        String action = "commit offsets for the group " + BackupMark.GROUP;
+        int coordinator = LastingException.check(action, Groups.coordinatorOf(brokers, BackupMark.GROUP));
+        long maxAgeMs = order.maxAgeMs().isPresent() ? order.maxAgeMs().get() : lastMaxAgeMs(coordinator, action);
+        String mark = new BackupMark(point.outline().timeMs(), maxAgeMs).metadata();
+        List<GroupOffsets.Offset> ends = new ArrayList<>();
+        for (SavedTopic topic : point.topics()) {
+            for (int i = 0; i < topic.logs().size(); i++) {
+                ends.add(new GroupOffsets.Offset(
+                        new TopicPartition(topic.name(), i),
+                        topic.facts().id(),
+                        topic.logs().get(i).endOffset(),
+                        mark));
+            }
+        }
+        for (var some : Parts.ofAtMost(OFFSETS_OF_REQUEST_MAX, ends)) {
+            for (Reply<Void> reply : new GroupOffsets(brokers, coordinator, BackupMark.GROUP, false)
+                    .store(some)
+                    .partitions()) {
+                boolean isDeleted = reply.error() == ErrorCode.UNKNOWN_TOPIC_ID
+                        || reply.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+                if (!isDeleted) {
+                    LastingException.check(action, reply);
+                }
+            }
+        }
+    }
+
+    private long lastMaxAgeMs(int coordinator, String action) throws IOException {
+        var reply = GroupOffsets.commitsOf(brokers, coordinator, List.of(BackupMark.GROUP))
+                .get(BackupMark.GROUP);
+        return BackupMark.newest(LastingException.check(action, reply).stream().map(GroupOffsets.Row::offset))
+                .map(BackupMark::maxAgeMs)
+                .orElse(BackupMark.NO_LIMIT);
+    }
+
+    /**
+     * The points go last. So their objects stay until the next repacking, for a restore or a run that has just begun with
+     * them. A point without topics may come from a lost right, and replaces none.
+     */
+    private void prune(Point newest) throws InterruptedException {
+        if (order.keepWithinMs().isEmpty() || newest.topics().isEmpty()) {
+            return;
+        }
+        long timeMs = newest.outline().timeMs();
+        Pruning pruning = new Pruning(store);
+        if (order.isFull() || newest.repackedMs() == timeMs) {
+            attempt("unused objects", pruning::deleteUnused);
+        }
+        attempt(
+                "old points",
+                () -> pruning.deletePointsBefore(timeMs - order.keepWithinMs().get()));
+    }
+
+    private void attempt(String things, Job.Action deletion) throws InterruptedException {
+        try {
+            deletion.run();
+        } catch (IOException failure) {
+            job().problem("the point is saved, but " + things + " are not deleted: " + RefusalReason.of(failure));
+        }
+    }
+}

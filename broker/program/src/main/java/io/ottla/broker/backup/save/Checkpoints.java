@@ -1,0 +1,98 @@
+package io.ottla.broker.backup.save;
+
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.storage.object.ObjectBody;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the state from which a run goes on, and stores the run's own progress for the next one. */
+final class Checkpoints {
+    private static final long CLOCK_SKEW_MAX_MS = 60_000;
+
+    private final BackupStore store;
+    private final Job job;
+
+    /** The checkpoint that the next one, or the point, replaces. */
+    private Optional<String> lastKey = Optional.empty();
+
+    private int count;
+
+    Checkpoints(BackupStore store) {
+        this.store = store;
+        this.job = store.job();
+    }
+
+    /**
+     * Returns the newest point or checkpoint that is intact. Afterwards, the clock is past the times of all of them.
+     *
+     * @param isFull true to use none
+     */
+    Point base(boolean isFull) throws IOException, InterruptedException {
+        List<String> keys = new ArrayList<>(store.keys(RunId.CHECKPOINTS));
+        keys.addAll(store.keys(RunId.POINTS));
+        keys.sort(Comparator.comparingLong(RunId::timeMsOf));
+        if (!keys.isEmpty()) {
+            awaitTimeAfter(keys.getLast());
+        }
+        for (String key : isFull ? List.<String>of() : keys.reversed()) {
+            try {
+                Point point = store.point(key);
+                lastKey = Optional.of(key).filter(found -> found.startsWith(RunId.CHECKPOINTS));
+                return hasIndexes(point) ? point : Point.empty(job.clock().nowMs());
+            } catch (DamageException damage) {
+                job.say("An earlier point serves as the base, since " + damage.getMessage() + ".");
+            }
+        }
+        return Point.empty(job.clock().nowMs());
+    }
+
+    /** A point from the future would pass for the newest for as long. */
+    private void awaitTimeAfter(String key) throws IOException, InterruptedException {
+        long aheadMs = RunId.timeMsOf(key) - job.clock().nowMs();
+        if (aheadMs > CLOCK_SKEW_MAX_MS) {
+            throw new LastingException("the object " + store.prefix() + key + " is " + Words.span(aheadMs)
+                    + " ahead of this machine's clock; set the clock, or delete the object");
+        }
+        if (aheadMs >= 0) {
+            job.clock().sleep(aheadMs + 1);
+        }
+    }
+
+    private boolean hasIndexes(Point point) throws IOException, InterruptedException {
+        Set<String> stored = Set.copyOf(store.keys(RunId.INDEXES));
+        Optional<String> lost = point.outline().indexes().stream()
+                .map(Index::key)
+                .filter(key -> !stored.contains(key))
+                .findFirst();
+        lost.ifPresent(key -> job.say("All records are copied anew, since " + store.missing(key) + "."));
+        return lost.isEmpty();
+    }
+
+    void store(RunId run, Point state) throws IOException, InterruptedException {
+        String key = run.checkpointKey(count++);
+        store.put(key, ObjectBody.of(state.toBytes()));
+        dropLast();
+        lastKey = Optional.of(key);
+    }
+
+    void dropLast() {
+        try {
+            if (lastKey.isPresent()) {
+                store.delete(lastKey.get());
+            }
+        } catch (IOException refused) {
+            // The user may lack the right on purpose. An old checkpoint does no harm, and pruning deletes it.
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.ottla.broker.backup.save;
+
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.format.SavedAccess;
+import io.ottla.broker.backup.format.SavedGroup;
+import io.ottla.broker.backup.format.SavedLog;
+import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.backup.format.TopicFacts;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.PackWriter;
+import io.ottla.broker.backup.upkeep.Repacking;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The point that a run is making: the state of an earlier point, with what the run has copied since. */
+final class Draft {
+    final Tally tally;
+
+    private final RunId run;
+    private final BackupStore store;
+    private final PackWriter writer;
+    private final Map<String, List<LogTask>> tasks = new TreeMap<>();
+    private final SavedAccess access;
+    private List<Index> indexes;
+    private List<SavedGroup> groups;
+    private long repackedMs;
+
+    Draft(RunId run, BackupStore store, Point base, List<TopicFacts> topics, SavedAccess access) {
+        this.run = run;
+        this.store = store;
+        this.writer = new PackWriter(store, run);
+        this.tally = new Tally(base.nextCopy());
+        this.access = access;
+        this.indexes = base.outline().indexes();
+        this.groups = base.groups();
+        this.repackedMs = base.repackedMs();
+        Map<String, SavedTopic> saved =
+                base.topics().stream().collect(Collectors.toMap(SavedTopic::name, topic -> topic));
+        for (TopicFacts topic : topics) {
+            SavedTopic before = saved.get(topic.name());
+            List<SavedLog> logs = before != null && before.facts().id().equals(topic.id()) ? before.logs() : List.of();
+            for (int partition = 0; partition < topic.partitions(); partition++) {
+                Optional<SavedLog> log = partition < logs.size() ? Optional.of(logs.get(partition)) : Optional.empty();
+                tasks.computeIfAbsent(topic.name(), first -> new ArrayList<>(1))
+                        .add(new LogTask(topic, partition, log, tally));
+            }
+        }
+    }
+
+    RunId run() {
+        return run;
+    }
+
+    List<TopicFacts> topics() {
+        return tasks.values().stream().map(ofTopic -> ofTopic.getFirst().topic).toList();
+    }
+
+    List<LogTask> tasks(Predicate<LogTask> isWanted) {
+        return tasks.values().stream().flatMap(List::stream).filter(isWanted).toList();
+    }
+
+    void drop(TopicFacts deleted) {
+        tasks.remove(deleted.name()).forEach(task -> tally.remark(Remark.DELETED, task.name));
+    }
+
+    void setGroups(List<SavedGroup> read) {
+        groups = read;
+    }
+
+    void add(LogTask.Taken taken) throws IOException, InterruptedException {
+        writer.add(taken.copy(), taken.fromOffset(), taken.toOffset(), taken.batches());
+    }
+
+    /** After damage, each later run tries again, and so tells of it. */
+    void repackIfDue() throws IOException, InterruptedException {
+        if (run.timeMs() - repackedMs < store.job().limits().upkeepMs()) {
+            return;
+        }
+        flush();
+        try {
+            indexes = new Repacking(store, writer, savedTopics()).run(indexes);
+            repackedMs = run.timeMs();
+        } catch (LastingException damage) {
+            List<Index> unused = writer.flush();
+            store.job().problem(damage.getMessage() + "; --full makes a point without it");
+        }
+    }
+
+    /** Writes the batches that are still in memory, and returns the state. */
+    Point toPoint() throws IOException, InterruptedException {
+        flush();
+        Map<String, Uuid> ids = new TreeMap<>();
+        topics().forEach(topic -> ids.put(topic.name(), topic.id()));
+        List<String> incomplete = tasks(task -> task.step() != LogTask.Step.DONE).stream()
+                .map(task -> task.name.topic())
+                .distinct()
+                .toList();
+        int partitions = tasks.values().stream().mapToInt(List::size).sum();
+        var outline = new Outline(
+                run.timeMs(), ids, partitions, indexes, incomplete, store.job().problems());
+        return new Point(outline, tally.nextCopy(), repackedMs, access, savedTopics(), groups);
+    }
+
+    private void flush() throws IOException, InterruptedException {
+        indexes = Stream.concat(indexes.stream(), writer.flush().stream()).toList();
+    }
+
+    private List<SavedTopic> savedTopics() {
+        return tasks.values().stream()
+                .map(ofTopic -> new SavedTopic(
+                        ofTopic.getFirst().topic,
+                        ofTopic.stream().map(LogTask::toSaved).toList()))
+                .toList();
+    }
+}

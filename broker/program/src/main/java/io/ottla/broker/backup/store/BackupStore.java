@@ -1,0 +1,126 @@
+package io.ottla.broker.backup.store;
+
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Label;
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Pack;
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.storage.object.ObjectBody;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoredObject;
+import io.ottla.storage.object.TooLargeException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The objects of one backup. Keys are given without the prefix. Any thread may use it. */
+public record BackupStore(ObjectStore objects, String prefix, Job job) {
+    private static final String LABEL = "backup.json";
+    private static final int PARSED_BYTES_MAX = 64 << 20;
+
+    /** Bytes can also be damaged on their way. */
+    static final int READS_MAX = 3;
+
+    /** Checks that this is a backup that this release can read, and returns its cluster's id. */
+    public String open() throws IOException {
+        return label().orElseThrow(
+                        () -> new LastingException("there is no backup: " + missing(LABEL) + "; check --path"))
+                .clusterId();
+    }
+
+    /** Begins a backup of this cluster, unless there is one. Fails at once if the store's settings are wrong. */
+    public void claim(String clusterId) throws IOException {
+        Optional<Label> label = label();
+        if (label.isEmpty()) {
+            objects.put(prefix + LABEL, ObjectBody.of(new Label(Label.VERSION, clusterId).toBytes()));
+        } else if (!label.get().clusterId().equals(clusterId)) {
+            throw new LastingException(
+                    "this is a backup of the cluster " + label.get().clusterId() + ", and the brokers belong to "
+                            + clusterId + "; give each cluster its own --path");
+        }
+    }
+
+    private Optional<Label> label() throws IOException {
+        Optional<Label> label = find(LABEL, Label::parse);
+        if (label.isPresent() && label.get().version() != Label.VERSION) {
+            throw new LastingException(
+                    prefix + LABEL + " has the format " + label.get().version() + ", and this release knows only "
+                            + Label.VERSION + "; use the release that wrote it");
+        }
+        return label;
+    }
+
+    /** Lists the objects that runs have written to one of the folders in {@link RunId}, the oldest run's first. */
+    public List<StoredObject> list(String folder) throws IOException, InterruptedException {
+        return job.ask(() -> {
+            List<StoredObject> found = new ArrayList<>();
+            objects.list(prefix + folder, object -> {
+                String key = object.key().substring(prefix.length());
+                if (RunId.in(key).isPresent()) {
+                    found.add(new StoredObject(key, object.sizeBytes(), object.modifiedMs()));
+                }
+            });
+            found.sort(Comparator.comparing(StoredObject::key));
+            return found;
+        });
+    }
+
+    /** Like {@link #list}. */
+    public List<String> keys(String folder) throws IOException, InterruptedException {
+        return list(folder).stream().map(StoredObject::key).toList();
+    }
+
+    /** Empty if another run has just pruned the point. */
+    public Optional<Outline> outline(String key) throws IOException, InterruptedException {
+        return job.ask(() -> find(key, Outline::parse));
+    }
+
+    public Point point(String key) throws IOException, InterruptedException {
+        return read(key, Point::parse);
+    }
+
+    public List<Pack> packs(Index index) throws IOException, InterruptedException {
+        return read(index.key(), index::packsIn);
+    }
+
+    private <T> T read(String key, Function<byte[], T> parser) throws IOException, InterruptedException {
+        return job.ask(() -> find(key, parser)).orElseThrow(() -> new DamageException(missing(key)));
+    }
+
+    private <T> Optional<T> find(String key, Function<byte[], T> parser) throws IOException {
+        for (int reads = 1; ; reads++) {
+            try {
+                return objects.find(prefix + key, PARSED_BYTES_MAX).map(parser);
+            } catch (TooLargeException tooLarge) {
+                throw new DamageException(tooLarge.getMessage());
+            } catch (IllegalArgumentException damage) {
+                if (reads == READS_MAX) {
+                    throw new DamageException(damaged(key, damage.getMessage()));
+                }
+            }
+        }
+    }
+
+    public void put(String key, ObjectBody body) throws IOException, InterruptedException {
+        job.insist(() -> objects.put(prefix + key, body));
+    }
+
+    /** Makes one attempt, since a later run can delete the object too. */
+    public void delete(String key) throws IOException {
+        objects.delete(prefix + key);
+    }
+
+    public String missing(String key) {
+        return "the object " + prefix + key + " is missing";
+    }
+
+    public String damaged(String key, String how) {
+        return "the object " + prefix + key + " is damaged: " + how;
+    }
+}

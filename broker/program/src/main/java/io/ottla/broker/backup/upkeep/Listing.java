@@ -1,0 +1,130 @@
+package io.ottla.broker.backup.upkeep;
+
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** {@code ottla backup list}: the points, and the time for which each topic is in them. */
+public final class Listing {
+    private static final String POINT_ROW = "%-24s  %6s  %10s  %10s  %s";
+    private static final String TOPIC_ROW = "%-24s  %-24s  %s";
+
+    private final List<Row> rows = new ArrayList<>();
+
+    /** The times of each topic's points. A topic that was deleted and created again has two entries. */
+    private final Map<Identity, LongSummaryStatistics> topics = new LinkedHashMap<>();
+
+    private record Identity(String name, Uuid id) {}
+
+    private record Row(long timeMs, List<String> topics, int partitions, long bytes, List<String> problems) {
+        String text() {
+            String state = problems.isEmpty()
+                    ? "complete"
+                    : "INCOMPLETE: " + Words.firstOf(problems.getFirst(), problems.size());
+            return POINT_ROW.formatted(Shown.time(timeMs), topics.size(), partitions, Shown.bytes(bytes), state);
+        }
+
+        JsonObject toJson() {
+            return new JsonObject()
+                    .put("time", Shown.time(timeMs))
+                    .put("timeMs", timeMs)
+                    .put("complete", problems.isEmpty())
+                    .putTexts("topics", topics)
+                    .put("partitions", partitions)
+                    .put("bytes", bytes);
+        }
+    }
+
+    private Listing() {}
+
+    /** @param maxAgeMs makes it a problem if the newest complete point is older */
+    public static Listing of(BackupStore store, Optional<Long> maxAgeMs) throws IOException, InterruptedException {
+        Listing listing = new Listing();
+        forEachPoint(store, listing::add);
+        maxAgeMs.ifPresent(limitMs -> listing.checkAge(store.job(), limitMs));
+        return listing;
+    }
+
+    /** Visits the points, the oldest first. A damaged one is a problem of the job, and so is a backup without any. */
+    static void forEachPoint(BackupStore store, Consumer<Outline> visitor) throws IOException, InterruptedException {
+        store.open();
+        List<String> keys = store.keys(RunId.POINTS);
+        if (keys.isEmpty()) {
+            store.job().problem("the backup has no point, since no run of 'ottla backup create' has ended");
+        }
+        for (String key : keys) {
+            store.job().progress(() -> "read " + keys.indexOf(key) + " of " + Words.some(keys.size(), "point"));
+            try {
+                store.outline(key).ifPresent(visitor);
+            } catch (DamageException damage) {
+                store.job().problem(damage.getMessage());
+            }
+        }
+    }
+
+    private void add(Outline point) {
+        List<String> names =
+                point.topicIds().keySet().stream().map(String::intern).toList();
+        boolean areSame = !rows.isEmpty() && rows.getLast().topics().equals(names);
+        rows.add(new Row(
+                point.timeMs(),
+                areSame ? rows.getLast().topics() : names,
+                point.partitions(),
+                point.bytes(),
+                point.problems()));
+        point.topicIds()
+                .forEach((name, id) -> topics.computeIfAbsent(
+                                new Identity(name, id), first -> new LongSummaryStatistics())
+                        .accept(point.timeMs()));
+    }
+
+    private void checkAge(Job job, long maxAgeMs) {
+        OptionalLong ageMs = rows.stream()
+                .filter(row -> row.problems().isEmpty())
+                .mapToLong(row -> job.clock().nowMs() - row.timeMs())
+                .min();
+        if (ageMs.isEmpty()) {
+            job.problem("the backup has no complete point");
+        } else if (ageMs.getAsLong() > maxAgeMs) {
+            job.problem("the newest complete point is " + Words.span(ageMs.getAsLong()) + " old, and --max-age allows "
+                    + Words.span(maxAgeMs));
+        }
+    }
+
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(POINT_ROW.formatted("POINT", "TOPICS", "PARTITIONS", "SIZE", "STATE"));
+        rows.forEach(row -> lines.add(row.text()));
+        lines.add("");
+        lines.add(TOPIC_ROW.formatted("FIRST POINT", "LAST POINT", "TOPIC"));
+        for (Identity topic : topics.keySet().stream()
+                .sorted(Comparator.comparing(Identity::name))
+                .toList()) {
+            LongSummaryStatistics times = topics.get(topic);
+            String remark = times.getMax() < rows.getLast().timeMs() ? " (gone since)" : "";
+            lines.add(
+                    TOPIC_ROW.formatted(Shown.time(times.getMin()), Shown.time(times.getMax()), topic.name() + remark));
+        }
+        return lines;
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject().put("points", rows, Row::toJson);
+    }
+}

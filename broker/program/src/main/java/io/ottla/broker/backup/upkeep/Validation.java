@@ -1,0 +1,104 @@
+package io.ottla.broker.backup.upkeep;
+
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Pack;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.backup.store.PackContent;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** {@code ottla backup validate}. Each damaged object becomes a problem of the job. For one use. */
+public final class Validation {
+    private final BackupStore store;
+    private final Job job;
+    private final boolean isDeep;
+
+    /** The times of the points that name each index. */
+    private final Map<Index, LongSummaryStatistics> indexes = new LinkedHashMap<>();
+
+    /** The times of the points that need each damaged object, by its message. */
+    private final Map<String, LongSummaryStatistics> damage = new LinkedHashMap<>();
+
+    /** The damage of each pack that was checked. A later index of a pack names no further extent. */
+    private final Map<String, Optional<String>> packs = new HashMap<>();
+
+    private int points;
+    private long bytes;
+
+    /** @param isDeep true to read the packs, and not only their sizes */
+    public Validation(BackupStore store, boolean isDeep) {
+        this.store = store;
+        this.job = store.job();
+        this.isDeep = isDeep;
+    }
+
+    public JsonObject run() throws IOException, InterruptedException {
+        Listing.forEachPoint(store, this::note);
+        Map<String, Long> sizes = new HashMap<>();
+        store.list(RunId.PACKS).forEach(object -> sizes.put(object.key(), object.sizeBytes()));
+        for (Index index : indexes.keySet()) {
+            check(index, sizes);
+        }
+        damage.forEach((message, times) -> job.problem(message + "; the points from " + Shown.time(times.getMin())
+                + " to " + Shown.time(times.getMax()) + " need it"));
+        int objects = points + indexes.size() + packs.size();
+        job.say("Checked " + Words.some(points, "point") + " with " + Words.some(objects, "object") + " and "
+                + Shown.bytes(bytes) + ". " + verdict());
+        return new JsonObject().put("points", points).put("objects", objects).put("bytes", bytes);
+    }
+
+    private String verdict() {
+        if (!job.problems().isEmpty()) {
+            return "'ottla backup create --full' makes a point that needs no earlier object.";
+        }
+        return isDeep ? "All checksums are right." : "All objects have their sizes. --deep also reads the records.";
+    }
+
+    private void note(Outline point) {
+        points++;
+        point.indexes()
+                .forEach(index -> indexes.computeIfAbsent(index, first -> new LongSummaryStatistics())
+                        .accept(point.timeMs()));
+    }
+
+    private void check(Index index, Map<String, Long> sizes) throws IOException, InterruptedException {
+        Consumer<String> report = message -> damage.computeIfAbsent(message, first -> new LongSummaryStatistics())
+                .combine(indexes.get(index));
+        try {
+            for (Pack pack : store.packs(index)) {
+                if (!packs.containsKey(pack.key())) {
+                    packs.put(pack.key(), damageOf(pack, sizes.get(pack.key())));
+                    bytes += pack.bytes();
+                    job.progress(() -> "checked " + packs.size() + " of up to " + Words.some(sizes.size(), "object"));
+                }
+                packs.get(pack.key()).ifPresent(report);
+            }
+        } catch (DamageException ofIndex) {
+            report.accept(ofIndex.getMessage());
+        }
+    }
+
+    /** @param storedBytes null if the store lacks the pack */
+    private Optional<String> damageOf(Pack pack, Long storedBytes) throws IOException, InterruptedException {
+        if (storedBytes == null) {
+            return Optional.of(store.missing(pack.key()));
+        }
+        if (storedBytes != pack.bytes()) {
+            return Optional.of(
+                    store.damaged(pack.key(), "it has " + storedBytes + " bytes in place of " + pack.bytes()));
+        }
+        return isDeep ? PackContent.read(store, pack).damage() : Optional.empty();
+    }
+}

@@ -1,0 +1,148 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.job.Limits;
+import io.ottla.broker.backup.restore.Restore;
+import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.upkeep.Listing;
+import io.ottla.broker.backup.upkeep.Validation;
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.config.BackupPlace;
+import io.ottla.broker.node.machine.ObjectStores;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.storage.object.ObjectStore;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The commands {@code ottla backup create}, {@code list}, {@code validate} and {@code restore}. */
+final class BackupProgram extends ClientCommand {
+    private final RandomGenerator random = new SecureRandom();
+
+    /** The word after {@code backup}, if it names a command. */
+    private String step = "";
+
+    /** One run of a step. It returns its result for programs. */
+    private interface Work {
+        JsonObject on(BackupStore store) throws IOException, InterruptedException;
+    }
+
+    BackupProgram(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    int run(String... args) {
+        step = args.length > 1 ? args[1] : "";
+        return super.run(args);
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec backup = CommandSpec.create();
+        backup.usageMessage()
+                .description(
+                        "Saves the topics of a running cluster in a folder or a bucket, and restores them at the same offsets.");
+        // A profile's options would be blamed for a missing step.
+        backup.parser().stopAtUnmatched(true).unmatchedArgumentsAllowed(true);
+        OptionSpec json = output.jsonOption();
+        return backup.addSubcommand("create", BackupOptions.create().addOption(json))
+                .addSubcommand("list", BackupOptions.list().addOption(json))
+                .addSubcommand("validate", BackupOptions.validate().addOption(json))
+                .addSubcommand("restore", BackupOptions.restore().addOption(json));
+    }
+
+    @Override
+    CommandSpec explained(CommandSpec backup) {
+        return backup.subcommands().containsKey(step)
+                ? backup.subcommands().get(step).getCommandSpec()
+                : backup;
+    }
+
+    @Override
+    int execute(ParseResult backup) throws InterruptedException {
+        if (!backup.hasSubcommand()) {
+            throw new ParameterException(
+                    backup.commandSpec().commandLine(), "begin with create, list, validate or restore");
+        }
+        ParseResult parsed = backup.subcommand();
+        BackupPlace place = BackupOptions.place(parsed);
+        Work work = switch (parsed.commandSpec().name()) {
+            case "create" -> store -> create(store, parsed);
+            case "restore" -> store -> restore(store, parsed);
+            case "validate" ->
+                store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
+            default -> store -> list(store, parsed);
+        };
+        try (ObjectStore objects = ObjectStores.open(place.store(), random);
+                ExecutorService background = Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().name("backup-store").daemon().factory())) {
+            Supplier<BackupStore> fresh = () -> new BackupStore(
+                    objects, place.prefix(), new Job(ClientClock.REAL, random, Limits.USUAL, background, this::say));
+            return repeat(work, fresh, place, BackupOptions.number(parsed, BackupOptions.EVERY));
+        }
+    }
+
+    /** With an interval, only a first run that leaves no point ends the command. Its settings are probably wrong. */
+    private int repeat(Work work, Supplier<BackupStore> fresh, BackupPlace place, Optional<Long> everyMs)
+            throws InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            long beganMs = ClientClock.REAL.steadyMs();
+            BackupStore store = fresh.get();
+            boolean hasEnded = runOnce(work, store, place);
+            if (everyMs.isEmpty() || (isFirst && !hasEnded)) {
+                return store.job().problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+            }
+            ClientClock.REAL.sleep(beganMs + everyMs.get() - ClientClock.REAL.steadyMs());
+        }
+    }
+
+    /** Returns false if a failure has stopped the work. */
+    private boolean runOnce(Work work, BackupStore store, BackupPlace place) throws InterruptedException {
+        Optional<JsonObject> result = Optional.empty();
+        try {
+            result = Optional.of(work.on(store));
+        } catch (LastingException refusal) {
+            store.job().problem(refusal.getMessage());
+        } catch (IOException failure) {
+            store.job()
+                    .problem(
+                            "the work on " + place + " has stopped, and can be repeated: " + RefusalReason.of(failure));
+        }
+        JsonObject json = result.orElseGet(JsonObject::new);
+        store.job().problems().forEach(this::complain);
+        output.json(() -> json.putTexts("problems", store.job().problems()));
+        return result.isPresent();
+    }
+
+    private static JsonObject create(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
+        try (CommandClient brokers = connect(parsed)) {
+            return new Backup(brokers, store, BackupOptions.order(parsed)).run().toJson();
+        }
+    }
+
+    private static JsonObject restore(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
+        try (CommandClient brokers = connect(parsed)) {
+            return new Restore(brokers, store, BackupOptions.wish(parsed)).run().toJson();
+        }
+    }
+
+    private JsonObject list(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
+        Listing listing = Listing.of(store, BackupOptions.number(parsed, BackupOptions.MAX_AGE));
+        output.text(listing.lines());
+        return output.isJson() ? listing.toJson() : new JsonObject();
+    }
+}

@@ -1,0 +1,130 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Limits;
+import io.ottla.broker.backup.restore.Restore;
+import io.ottla.broker.backup.restore.Wish;
+import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.Encoder;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiMessages;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Runs {@code ottla backup} against a simulated cluster and its bucket, one command at a time. */
+final class BackupCommands implements AutoCloseable {
+    /** A few batches fill a pack, and a day takes half a second. */
+    private static final Limits LIMITS = new Limits(9_000, 8, 1_200, 60, 500);
+
+    private static final String PREFIX = "backups/";
+
+    private final SimulatedCluster cluster;
+    private final List<String> lines = new ArrayList<>();
+    private SimulatedCommand running;
+    private boolean hasSucceeded;
+    private long lastBlindMs;
+
+    private interface Work {
+        void run(BrokerCalls brokers, BackupStore store) throws IOException, InterruptedException;
+    }
+
+    BackupCommands(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void create(Backup.Order order) {
+        begin((brokers, store) -> new Backup(brokers, store, order).run());
+    }
+
+    void restore(Wish wish) {
+        begin((brokers, store) -> new Restore(brokers, store, wish).run());
+    }
+
+    private void begin(Work work) {
+        kill();
+        hasSucceeded = false;
+        running = new SimulatedCommand(cluster, (command, out) -> {
+            Job job = new Job(command, cluster.random(), LIMITS, Runnable::run, this::note);
+            try {
+                work.run(
+                        (id, call) -> send(command, id, call),
+                        new BackupStore(new SimulatedStore(cluster, 0, command::sleep, () -> false), PREFIX, job));
+            } catch (IOException failure) {
+                job.problem(failure.getMessage());
+            }
+            job.problems().forEach(this::note);
+            hasSucceeded = job.problems().isEmpty();
+        });
+    }
+
+    /** Encodes each request, since two leaders must not share the memory of its batches. Some answers get lost. */
+    private ApiMessage send(SimulatedCommand command, int brokerId, BrokerCalls.Call call) throws IOException {
+        IntFunction<ApiMessage> copy = version -> ApiMessages.readRequest(
+                call.api().id(), new WireReader(Encoder.encode(call.newest(), version)), version);
+        try {
+            ApiMessage answer = command.send(brokerId, new BrokerCalls.Call(call.api(), copy, call.mayRepeat()));
+            if (!cluster.bucket().faults().isEmpty() && cluster.random().nextInt(50) == 0) {
+                throw new IOException("the answer is lost");
+            }
+            if (answer instanceof MetadataResponse metadata
+                    && metadata.brokers().size() < cluster.brokers().size()) {
+                lastBlindMs = command.nowMs();
+            }
+            return answer;
+        } catch (IOException silent) {
+            lastBlindMs = command.nowMs();
+            throw silent;
+        }
+    }
+
+    private void note(String line) {
+        cluster.log().trace("backup: " + line);
+        lines.add(line);
+    }
+
+    /** True if a command could not ask some broker at this time or later. */
+    boolean wasBlindSince(long timeMs) {
+        return lastBlindMs >= timeMs;
+    }
+
+    /** The output of all commands so far. */
+    String output() {
+        return String.join("\n", lines);
+    }
+
+    boolean isIdle() {
+        return running == null || running.isOver();
+    }
+
+    boolean hasSucceeded() {
+        return hasSucceeded;
+    }
+
+    void kill() {
+        if (!isIdle()) {
+            cluster.log().trace("the command is killed");
+            running.kill();
+        }
+        running = null;
+    }
+
+    /** The points in the bucket, the oldest first. */
+    List<Point> points() {
+        return cluster.bucket().below(PREFIX + RunId.POINTS).values().stream()
+                .map(content -> Point.parse(content.bytes()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}
