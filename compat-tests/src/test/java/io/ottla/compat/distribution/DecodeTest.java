@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code ottla consume --decode} with the distribution's own jars. The module of the tools tests its rules. */
+/** Tests the commands for schemas with the distribution's own jars. The module of the tools tests their rules. */
 class DecodeTest {
     private static final Duration AT_MOST = Duration.ofMinutes(2);
 
@@ -90,6 +90,39 @@ class DecodeTest {
                             first -> assertThat(first).contains("\"value\":21,\"valueSchemaId\":1,"),
                             second -> assertThat(second).contains("\"valueBase64\":\"AAAAAAIq\""));
             assertThat(result.errors()).contains("the value at offset 1 of weights-0 is not decoded");
+        }
+    }
+
+    @Test
+    void aRegisteredFileEncodesValuesUpToTheFirstMisfit() throws IOException {
+        String registry = "localhost:" + FreePorts.pick();
+        try (Target broker =
+                TargetKind.OTTLA.create(TargetSettings.in(folder).with("ottla.schemas.listener", registry))) {
+            broker.start();
+            String cluster = " --bootstrap-server " + broker.bootstrap() + " --schema-registry " + registry;
+            Files.writeString(folder.resolve("money.proto"), "syntax = 'proto3'; message Money { int32 cents = 1; }");
+            Path file = Files.writeString(
+                    folder.resolve("order.proto"),
+                    "syntax = 'proto3'; import 'money.proto'; message Order {} message Refund { Money sum = 1; }");
+            Path values =
+                    Files.writeString(folder.resolve("values"), "{\"sum\":{\"cents\":5}}\n{\"sum\":{\"cents\":0.5}}\n");
+
+            ToolResult registered = ottla("schemas register orders-value " + file + cluster, null);
+            ToolResult produced = ottla("produce --encode --topic orders --value-message Refund" + cluster, values);
+
+            assertThat(registered.exitCode()).as(registered.errors()).isZero();
+            assertThat(produced.errors())
+                    .contains("line 2: ", "'sum.cents' must be a whole number, but is 0.5 (records written: 1)");
+            assertThat(produced.exitCode()).isOne();
+            assertThat(ottla(
+                                    "consume --decode --topic orders --partition 0 --offset 0 --max-messages 1"
+                                            + cluster,
+                                    null)
+                            .lines()
+                            .getFirst())
+                    .contains("\"value\":{\"sum\":{\"cents\":5}},\"valueSchemaId\":2,\"valueTypes\":{\"\":\"Refund\"}");
+            assertThat(ottla("__complete o schemas" + cluster + " show", null).lines())
+                    .containsExactly("money.proto", "orders-value");
         }
     }
 }

@@ -17,7 +17,7 @@ public final class Tool {
     public static void main(String[] args) throws Throwable {
         ToolArguments arguments = new ToolArguments(List.of(args));
         String named = System.getProperty(MAIN_CLASS);
-        String main = named.equals(ConsumerChoice.OF_KAFKA) ? ConsumerChoice.mainClass(arguments) : named;
+        String main = Addition.mainClass(named, arguments);
         Optional<String> mistake = arguments.mistake(!main.startsWith("io.ottla."));
         if (mistake.isPresent()) {
             System.err.println("ottla: " + mistake.get());

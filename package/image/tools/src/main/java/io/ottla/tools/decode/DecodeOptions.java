@@ -1,7 +1,8 @@
 package io.ottla.tools.decode;
 
+import io.ottla.tools.command.Options;
+import io.ottla.tools.command.WrongUseException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,25 +16,13 @@ import java.util.Set;
 record DecodeOptions(Optional<String> registry, List<String> ofKafka) {
     private static final String REGISTRY = "--schema-registry";
 
-    /** Their values are names, which may look like options. */
-    private static final Set<String> TAKE_NAME = Set.of("--topic", "--group");
-
     static DecodeOptions of(List<String> arguments) {
-        String registry = null;
-        List<String> ofKafka = new ArrayList<>(List.of("--formatter", JsonLines.class.getName()));
-        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
-            String argument = rest.next();
-            String[] parts = argument.split("=", 2);
-            if (parts[0].equals(REGISTRY)) {
-                registry = parts.length == 2 ? parts[1] : rest.hasNext() ? rest.next() : "";
-            } else if (parts[0].equals("--formatter")) {
-                throw new WrongUseException("--decode is a formatter itself; leave out --formatter");
-            } else if (TAKE_NAME.contains(argument) && rest.hasNext()) {
-                ofKafka.addAll(List.of(argument, rest.next()));
-            } else if (!argument.equals("--decode")) {
-                ofKafka.add(argument);
-            }
+        Options own = new Options(arguments, Set.of("--decode"), Set.of(REGISTRY, "--formatter"));
+        if (own.has("--formatter")) {
+            throw new WrongUseException("--decode is a formatter itself; leave out --formatter");
         }
-        return new DecodeOptions(Optional.ofNullable(registry), ofKafka);
+        List<String> ofKafka = new ArrayList<>(List.of("--formatter", JsonLines.class.getName()));
+        ofKafka.addAll(own.others());
+        return new DecodeOptions(own.value(REGISTRY), ofKafka);
     }
 }

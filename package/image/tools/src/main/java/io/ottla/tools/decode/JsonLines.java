@@ -2,9 +2,12 @@ package io.ottla.tools.decode;
 
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
-import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.CompactJson;
+import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.registry.Part;
+import io.ottla.tools.registry.RegistryException;
+import io.ottla.tools.registry.RemoteSchemas;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -24,19 +27,6 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Prints each record as one line of JSON, in UTF-8. Kafka's tool creates it, and {@link #use} completes it. */
 public final class JsonLines implements MessageFormatter {
-    private enum Part {
-        KEY("key", Framed.KEY_HEADER),
-        VALUE("value", Framed.VALUE_HEADER);
-
-        private final String field;
-        private final String header;
-
-        Part(String field, String header) {
-            this.field = field;
-            this.header = header;
-        }
-    }
-
     private final Map<Part, Deserializer<?>> deserializers = new EnumMap<>(Part.class);
     private Map<String, ?> settings = Map.of();
     private RemoteSchemas schemas;
@@ -57,14 +47,14 @@ public final class JsonLines implements MessageFormatter {
         schemas = found;
         warnings = warned;
         for (Part part : Part.values()) {
-            if (settings.get(part.field + ".deserializer") instanceof String name) {
+            if (settings.get(part.field() + ".deserializer") instanceof String name) {
                 deserializers.put(part, deserializer(name, part));
             }
         }
     }
 
     private Deserializer<?> deserializer(String name, Part part) {
-        String prefix = part.field + ".deserializer.";
+        String prefix = part.field() + ".deserializer.";
         try {
             Deserializer<?> deserializer = Utils.newInstance(name, Deserializer.class);
             deserializer.configure(Utils.entriesWithPrefix(settings, prefix), part == Part.KEY);
@@ -86,12 +76,12 @@ public final class JsonLines implements MessageFormatter {
         for (Part part : Part.values()) {
             byte[] bytes = part == Part.KEY ? record.key() : record.value();
             try {
-                line.add(failure == null ? fieldsOf(record, part, bytes) : textOrBase64(part.field, bytes));
+                line.add(failure == null ? fieldsOf(record, part, bytes) : textOrBase64(part.field(), bytes));
             } catch (UndecodableException undecodable) {
-                line.add(base64(part.field, bytes));
+                line.add(base64(part.field(), bytes));
                 warn(record, part, "is not decoded: " + undecodable.getMessage());
             } catch (RegistryException unusable) {
-                line.add(base64(part.field, bytes));
+                line.add(base64(part.field(), bytes));
                 failure = unusable;
             }
         }
@@ -102,42 +92,43 @@ public final class JsonLines implements MessageFormatter {
     }
 
     private void warn(ConsumerRecord<byte[], byte[]> record, Part part, String problem) {
-        warnings.accept("the " + part.field + " at offset " + record.offset() + " of " + record.topic() + "-"
+        warnings.accept("the " + part.field() + " at offset " + record.offset() + " of " + record.topic() + "-"
                 + record.partition() + " " + problem);
     }
 
     private String fieldsOf(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes)
             throws UndecodableException {
         if (bytes == null) {
-            return field(part.field, null);
+            return field(part.field(), null);
         }
         if (deserializers.containsKey(part)) {
             return deserialized(record, part, bytes);
         }
-        Header header = record.headers().lastHeader(part.header);
+        Header header = record.headers().lastHeader(part.header());
         Optional<Framed> framed = Framed.of(
                 ByteBuffer.wrap(bytes),
                 header == null || header.value() == null ? null : ByteBuffer.wrap(header.value()));
         if (framed.isEmpty()) {
-            return textOrBase64(part.field, bytes);
+            return textOrBase64(part.field(), bytes);
         }
-        ParsedSchema schema =
-                schemas.find(framed.get().pointer(), SubjectName.ofTopic(record.topic(), part == Part.KEY));
+        ParsedSchema schema = schemas.find(framed.get().pointer(), part.subjectOf(record.topic()));
         String json = schema.toJson(framed.get().payload());
         schema.doubtAbout(framed.get().payload())
                 .ifPresent(doubt -> warn(record, part, "may be decoded wrongly. " + doubt));
         String name = switch (framed.get().pointer()) {
-            case Framed.Id id -> field(part.field + "SchemaId", id.id());
-            case Framed.Guid guid -> field(part.field + "SchemaGuid", guid.guid());
+            case Framed.Id id -> field(part.field() + "SchemaId", id.id());
+            case Framed.Guid guid -> field(part.field() + "SchemaGuid", guid.guid());
         };
-        return CompactJson.of(part.field) + ":" + json + "," + name;
+        Map<String, String> types = schema.typesIn(framed.get().payload());
+        return CompactJson.of(part.field()) + ":" + json + "," + name
+                + (types.isEmpty() ? "" : "," + field(part.field() + "Types", types));
     }
 
     private String deserialized(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes)
             throws UndecodableException {
         try {
             Object value = deserializers.get(part).deserialize(record.topic(), record.headers(), bytes);
-            return value instanceof byte[] raw ? textOrBase64(part.field, raw) : field(part.field, value);
+            return value instanceof byte[] raw ? textOrBase64(part.field(), raw) : field(part.field(), value);
         } catch (KafkaException refused) {
             throw new UndecodableException(refused.getMessage());
         }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.registry.FakeRegistry;
+import io.ottla.tools.registry.RegistryException;
+import io.ottla.tools.registry.RemoteSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
@@ -10,16 +10,14 @@ import io.ottla.schemas.parse.Parser;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.JsonFields;
 import java.net.HttpURLConnection;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Fetches and parses the schemas that records name, with their references, and keeps the latest used. */
-final class RemoteSchemas {
+public final class RemoteSchemas {
     /** A schema that was missing is asked for again after this time. */
-    static final long MISS_KEPT_MS = 10_000;
+    public static final long MISS_KEPT_MS = 10_000;
 
     private static final int KEPT_MAX = 1_000;
 
@@ -29,19 +27,23 @@ final class RemoteSchemas {
     /** Has a schema, or else a problem. */
     private record Kept(ParsedSchema schema, String problem, long sinceMs) {}
 
-    private final RegistryClient registry;
+    private final Subjects subjects;
     private final Parser parser;
     private final LongSupplier clockMs;
     private final LinkedHashMap<Wanted, Kept> kept = new LinkedHashMap<>();
 
-    RemoteSchemas(RegistryClient registry, Parser parser, LongSupplier clockMs) {
-        this.registry = registry;
+    public RemoteSchemas(RegistryClient registry, Parser parser, LongSupplier clockMs) {
+        this.subjects = new Subjects(registry);
         this.parser = parser;
         this.clockMs = clockMs;
     }
 
+    public RemoteSchemas(RegistryClient registry, Parser parser) {
+        this(registry, parser, () -> System.nanoTime() / 1_000_000);
+    }
+
     /** @throws RegistryException if the registry cannot be asked */
-    ParsedSchema find(Framed.Pointer pointer, SubjectName subject) throws UndecodableException {
+    public ParsedSchema find(Framed.Pointer pointer, SubjectName subject) throws UndecodableException {
         Wanted wanted = new Wanted(pointer, subject);
         Kept known = kept.get(wanted);
         if (known == null || (known.schema() == null && clockMs.getAsLong() - known.sinceMs() >= MISS_KEPT_MS)) {
@@ -60,7 +62,7 @@ final class RemoteSchemas {
     private Kept load(Wanted wanted) {
         String name = "the schema with the " + wanted.pointer();
         try {
-            JsonFields json = fieldsOf(fetch(wanted));
+            JsonFields json = fieldsOf(subjects.ask(wanted.pointer(), wanted.subject()));
             String context = json.values().get("subject") instanceof String subject
                     ? SubjectName.parse(subject).context()
                     : SubjectName.DEFAULT_CONTEXT;
@@ -72,21 +74,8 @@ final class RemoteSchemas {
         }
     }
 
-    private RegistryClient.Answer fetch(Wanted wanted) {
-        return switch (wanted.pointer()) {
-            case Framed.Guid guid -> registry.get("/schemas/guids/" + guid.guid());
-            case Framed.Id id -> {
-                String path = "/schemas/ids/" + id.id();
-                RegistryClient.Answer answer = registry.get(path + "?subject=" + encoded(wanted.subject()));
-                // The subject leads to the id's context. Some registries take it for a condition.
-                yield answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? registry.get(path) : answer;
-            }
-        };
-    }
-
     private Optional<Schema> referenced(VersionKey key) {
-        RegistryClient.Answer answer =
-                registry.get("/subjects/" + encoded(key.subject()) + "/versions/" + key.number() + "?deleted=true");
+        RegistryClient.Answer answer = subjects.ask(key);
         return answer.status() == HttpURLConnection.HTTP_NOT_FOUND
                 ? Optional.empty()
                 : Optional.of(Schema.in(fieldsOf(answer)));
@@ -98,9 +87,5 @@ final class RemoteSchemas {
             throw new IllegalArgumentException("the registry answers with " + answer.reason());
         }
         return answer.json().orElseThrow(() -> new IllegalArgumentException("the registry's answer is no JSON object"));
-    }
-
-    private static String encoded(SubjectName subject) {
-        return URLEncoder.encode(subject.toString(), StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -1,7 +1,9 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.ottla.schemas.TestRegistry;
+import io.ottla.schemas.rest.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A server on loopback with canned answers. Any other path gets status 404. */
-final class FakeRegistry implements AutoCloseable {
+/** A server on loopback with canned answers. Any other path gets status 404, or goes to a real core. */
+public final class FakeRegistry implements AutoCloseable {
     private record Canned(int status, String body) {}
 
     private final HttpServer server;
@@ -23,8 +25,9 @@ final class FakeRegistry implements AutoCloseable {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> logins = new CopyOnWriteArrayList<>();
     private volatile String requiredLogin;
+    private volatile TestRegistry core;
 
-    FakeRegistry() {
+    public FakeRegistry() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -36,15 +39,20 @@ final class FakeRegistry implements AutoCloseable {
     }
 
     /** @param body apostrophes stand for quotes. For a redirect, it is the target */
-    void answer(String address, int status, String body) {
+    public void answer(String address, int status, String body) {
         answers.put(address, new Canned(status, body.replace('\'', '"')));
     }
 
-    void require(String authorization) {
+    public FakeRegistry backedBy(TestRegistry real) {
+        core = real;
+        return this;
+    }
+
+    public void require(String authorization) {
         requiredLogin = authorization;
     }
 
-    List<String> asked() {
+    public List<String> asked() {
         return asked;
     }
 
@@ -53,11 +61,11 @@ final class FakeRegistry implements AutoCloseable {
         return logins;
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    static RegistryClient client(String urls, Map<String, String> settings) {
+    public static RegistryClient client(String urls, Map<String, String> settings) {
         return new RegistryClient(
                 RegistrySettings.of(Optional.of(urls), settings), Duration.ofSeconds(60), Duration.ZERO);
     }
@@ -67,7 +75,7 @@ final class FakeRegistry implements AutoCloseable {
         asked.add(exchange.getRequestURI().toString());
         logins.add(login);
         Canned canned = requiredLogin == null || requiredLogin.equals(login)
-                ? answers.getOrDefault(asked.getLast(), new Canned(404, "{\"message\":\"not found\"}"))
+                ? answers.getOrDefault(asked.getLast(), otherAnswer(exchange))
                 : new Canned(401, "{}");
         try (exchange) {
             byte[] body = canned.body().getBytes(StandardCharsets.UTF_8);
@@ -79,6 +87,16 @@ final class FakeRegistry implements AutoCloseable {
             exchange.sendResponseHeaders(canned.status(), body.length);
             exchange.getResponseBody().write(body);
         }
+    }
+
+    private Canned otherAnswer(HttpExchange exchange) throws IOException {
+        if (core == null) {
+            return new Canned(404, "{\"message\":\"not found\"}");
+        }
+        Response response = core.send(
+                exchange.getRequestMethod() + " " + exchange.getRequestURI(),
+                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        return new Canned(response.status(), response.body());
     }
 
     @Override

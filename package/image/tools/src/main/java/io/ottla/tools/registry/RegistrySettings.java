@@ -1,7 +1,9 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
+import io.ottla.tools.command.WrongUseException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -59,7 +61,7 @@ final class RegistrySettings {
 
     /**
      * @param option the value of {@code --schema-registry}
-     * @param given the consumer's settings, which may have variables of config providers
+     * @param given a client's settings, which may have variables of config providers
      */
     static RegistrySettings of(Optional<String> option, Map<?, ?> given) {
         ConfigDef keys = new ConfigDef().withClientSaslSupport();

@@ -1,9 +1,10 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -23,9 +24,11 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Asks a registry with Confluent's API. It follows no redirect, which could lead a login to another host. */
-final class RegistryClient {
+public final class RegistryClient {
     private static final int BODY_BYTES_MAX = 8 << 20;
-    private static final int MESSAGE_LENGTH_MAX = 300;
+    private static final int MESSAGE_LENGTH_MAX = 2_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** A registry that has answered before may be restarting, or choosing a leader. */
     private static final int ROUNDS = 4;
@@ -68,9 +71,21 @@ final class RegistryClient {
         this.pause = pause;
     }
 
+    /**
+     * Returns a client whose registry has answered.
+     *
+     * @param option the value of {@code --schema-registry}
+     * @param given the settings of a client of Kafka
+     */
+    public static RegistryClient connect(Optional<String> option, Map<?, ?> given) {
+        RegistryClient registry = new RegistryClient(RegistrySettings.of(option, given), TIMEOUT, PAUSE);
+        registry.check();
+        return registry;
+    }
+
     /** Makes sure that a registry answers, and takes the login. */
     void check() {
-        Answer answer = get("/schemas/types", 1);
+        Answer answer = send("/schemas/types", Optional.empty(), 1);
         boolean isList = answer.isOk() && answer.body().strip().startsWith("[");
         if (!isList && answer.status() != HttpURLConnection.HTTP_FORBIDDEN) {
             throw new RegistryException(servers.getFirst() + " is no schema registry: /schemas/types has "
@@ -84,10 +99,15 @@ final class RegistryClient {
      * @throws RegistryException if no server answers, or one refuses the login
      */
     Answer get(String path) {
-        return get(path, ROUNDS);
+        return send(path, Optional.empty(), ROUNDS);
     }
 
-    private Answer get(String path, int rounds) {
+    /** Like {@link #get}. The request may be repeated, which is safe for a look-up, a check and a registration. */
+    Answer post(String path, String json) {
+        return send(path, Optional.of(json), ROUNDS);
+    }
+
+    private Answer send(String path, Optional<String> json, int rounds) {
         Map<URI, String> failures = new LinkedHashMap<>();
         for (int attempt = 0; attempt < rounds * servers.size(); attempt++) {
             if (attempt > 0 && attempt % servers.size() == 0) {
@@ -95,7 +115,7 @@ final class RegistryClient {
             }
             URI server = servers.getFirst();
             try {
-                return ask(server, path);
+                return ask(server, path, json);
             } catch (IOException failure) {
                 failures.put(server, server + " (" + reasonOf(failure) + ")");
                 Collections.rotate(servers, -1);
@@ -111,27 +131,27 @@ final class RegistryClient {
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
-    private Answer ask(URI server, String path) throws IOException {
+    private Answer ask(URI server, String path, Optional<String> json) throws IOException {
         Optional<RegistrySettings.Login> login = settings.loginFor(server);
         boolean isHeldBack = login.isPresent() && login.get().waitsForChallenge() && !challengers.contains(server);
-        Answer answer = exchange(URI.create(server + path), isHeldBack ? Optional.empty() : login);
+        Answer answer = exchange(URI.create(server + path), json, isHeldBack ? Optional.empty() : login);
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             if (isHeldBack) {
                 challengers.add(server);
-                return ask(server, path);
+                return ask(server, path, json);
             }
             throw new RegistryException("the schema registry at " + server
                     + (login.isPresent() ? " refuses the login" : " needs a login") + ". The file of --command-config"
                     + " gives one by " + RegistrySettings.URL + "=" + server + " and " + RegistrySettings.USER_INFO
                     + "=NAME:PASSWORD");
         }
-        if (!answer.isOk() && !Set.of(400, 403, 404, 422).contains(answer.status())) {
+        if (!answer.isOk() && !Set.of(400, 403, 404, 409, 413, 422).contains(answer.status())) {
             throw new IOException(answer.reason() + (answer.status() / 100 == 3 ? ": redirects are not followed" : ""));
         }
         return answer;
     }
 
-    private Answer exchange(URI url, Optional<RegistrySettings.Login> login) throws IOException {
+    private Answer exchange(URI url, Optional<String> json, Optional<RegistrySettings.Login> login) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         if (connection instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(tls.orElseThrow());
@@ -144,6 +164,13 @@ final class RegistryClient {
         connection.setReadTimeout((int) timeout.toMillis());
         connection.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
         login.ifPresent(given -> connection.setRequestProperty("Authorization", given.authorization()));
+        if (json.isPresent()) {
+            connection.setDoOutput(true);
+            connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(json.get().getBytes(StandardCharsets.UTF_8));
+            }
+        }
         int status = connection.getResponseCode();
         if (status < 0) {
             connection.disconnect();

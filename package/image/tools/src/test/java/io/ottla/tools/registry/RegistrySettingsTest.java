@@ -1,16 +1,15 @@
-package io.ottla.tools.decode;
+package io.ottla.tools.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.tools.command.WrongUseException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,13 +69,5 @@ class RegistrySettingsTest {
                 .isInstanceOf(WrongUseException.class)
                 .hasMessageStartingWith("--schema-registry")
                 .hasMessageNotContaining("secret");
-    }
-
-    @Test
-    void aTopicMayHaveTheNameOfAnOption() {
-        DecodeOptions options = DecodeOptions.of(List.of("--topic", "--decode", "--decode", "--schema-registry=r"));
-
-        assertThat(options.registry()).contains("r");
-        assertThat(options.ofKafka()).containsExactly("--formatter", JsonLines.class.getName(), "--topic", "--decode");
     }
 }

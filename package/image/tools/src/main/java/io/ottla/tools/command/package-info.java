@@ -1,0 +1,2 @@
+/** What the commands for schemas share: their options, their input, and how they end. */
+package io.ottla.tools.command;

@@ -1,0 +1,77 @@
+package io.ottla.tools.encode;
+
+import io.ottla.storage.json.CompactJson;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.command.Options;
+import io.ottla.tools.command.WrongUseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Tells what a piece of the input stands for.
+ *
+ * @param keySeparator present if each line begins with a key, as with {@code parse.key} of Kafka's reader
+ * @param nullMarker stands for a missing key or value, as in that reader
+ */
+record InputForm(Shape shape, Optional<String> keySeparator, Optional<String> nullMarker) {
+    enum Shape {
+        VALUES,
+        RECORDS,
+        /** A record if it has all fields that {@code consume --decode} prints, and else a value. */
+        EITHER
+    }
+
+    static InputForm of(Options options, Map<?, ?> ofReader) {
+        Function<String, Optional<String>> property = name -> Optional.ofNullable((String) ofReader.get(name));
+        Predicate<String> isOn =
+                name -> Boolean.parseBoolean(property.apply(name).orElse("").strip());
+        Shape shape = options.value("--input", "values|records", "'values' or 'records'")
+                .map(name -> Shape.valueOf(name.toUpperCase(Locale.ROOT)))
+                .orElse(Shape.EITHER);
+        for (String name : List.of("parse.headers", "ignore.error")) {
+            if (isOn.test(name)) {
+                throw new WrongUseException("--encode does not take " + name
+                        + "; with --input records, each record may have a key and headers");
+            }
+        }
+        boolean hasKeys = isOn.test("parse.key");
+        if (hasKeys && shape == Shape.RECORDS) {
+            throw new WrongUseException("--input records has the keys in its JSON; leave out parse.key");
+        }
+        return new InputForm(
+                shape,
+                hasKeys ? Optional.of(property.apply("key.separator").orElse("\t")) : Optional.empty(),
+                property.apply("null.marker"));
+    }
+
+    Draft draftOf(String text) {
+        if (keySeparator.isPresent()) {
+            int end = text.indexOf(keySeparator.get());
+            if (end < 0) {
+                throw new FailedException("it lacks the key's separator " + CompactJson.of(keySeparator.get()));
+            }
+            return Draft.of(
+                    typed(text.substring(0, end)),
+                    typed(text.substring(end + keySeparator.get().length())));
+        }
+        Optional<RecordJson> record = switch (shape) {
+            case VALUES -> Optional.empty();
+            case EITHER -> RecordJson.of(text).filter(RecordJson::isPrinted);
+            case RECORDS ->
+                Optional.of(RecordJson.of(text)
+                        .orElseThrow(() -> new FailedException(
+                                "a record must be one object of JSON, such as {\"key\":\"a\",\"value\":{\"id\":17}}")));
+        };
+        return record.map(RecordJson::draft).orElseGet(() -> Draft.of(Draft.Bytes.NULL, typed(text)));
+    }
+
+    private Draft.Content typed(String text) {
+        return nullMarker.equals(Optional.of(text))
+                ? Draft.Bytes.NULL
+                : new Draft.Text(text, Optional.of(text), Optional.empty(), Map.of());
+    }
+}

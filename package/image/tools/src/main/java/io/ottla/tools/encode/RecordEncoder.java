@@ -1,0 +1,107 @@
+package io.ottla.tools.encode;
+
+import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.command.Options;
+import io.ottla.tools.registry.Part;
+import io.ottla.tools.registry.RegistryClient;
+import io.ottla.tools.registry.RemoteSchemas;
+import io.ottla.tools.registry.Subjects;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+
+/** Turns drafts into the records of one topic. */
+final class RecordEncoder {
+    private final String topic;
+    private final boolean keepsPartition;
+    private final boolean keepsTimestamp;
+    private final Consumer<String> warnings;
+    private final Map<Part, SchemaChoice> choices = new EnumMap<>(Part.class);
+    private final Set<Part> warned = EnumSet.noneOf(Part.class);
+
+    RecordEncoder(String topic, Options options, RegistryClient registry, Parser parser, Consumer<String> warnings) {
+        this.topic = topic;
+        this.warnings = warnings;
+        keepsPartition = options.has("--keep-partition");
+        keepsTimestamp = options.has("--keep-timestamp");
+        RemoteSchemas schemas = new RemoteSchemas(registry, parser);
+        for (Part part : Part.values()) {
+            choices.put(part, new SchemaChoice(part, topic, options, new Subjects(registry), schemas));
+        }
+    }
+
+    /** @throws FailedException if the key or the value lacks its schema, or does not fit it */
+    ProducerRecord<byte[], byte[]> encode(Draft draft) {
+        Headers headers = new RecordHeaders(draft.headers());
+        // A text may go beside an encoded key. With nothing to encode, the subject is more likely missing by mistake.
+        boolean hasEncodedKey =
+                draft.key() instanceof Draft.Text && choices.get(Part.KEY).hasSubject();
+        byte[] key = bytesOf(Part.KEY, draft.key(), true, headers);
+        byte[] value = bytesOf(Part.VALUE, draft.value(), hasEncodedKey, headers);
+        return new ProducerRecord<>(
+                topic,
+                keepsPartition ? draft.partition().orElse(null) : null,
+                keepsTimestamp ? draft.timestampMs().orElse(null) : null,
+                key,
+                value,
+                headers);
+    }
+
+    private byte[] bytesOf(Part part, Draft.Content content, boolean mayBePlain, Headers headers) {
+        SchemaChoice choice = choices.get(part);
+        return switch (content) {
+            case Draft.Bytes given -> {
+                if (given.bytes() != null && choice.hasSubject() && warned.add(part)) {
+                    warnings.accept(
+                            "a " + part.field() + " that was not decoded is sent as it is, without the schema of '"
+                                    + choice.subject() + "'");
+                }
+                yield given.bytes();
+            }
+            case Draft.Text text ->
+                choice.choose(text.named())
+                        .map(chosen -> withoutHeader(part, encoded(part, text, chosen), headers))
+                        .or(() -> text.plain()
+                                .filter(plain -> mayBePlain)
+                                .map(plain -> plain.getBytes(StandardCharsets.UTF_8)))
+                        .orElseThrow(() -> new FailedException("the " + part.field()
+                                + " needs a schema, but the registry has no subject '" + choice.subject()
+                                + "'; see 'ottla schemas --help', or name another by --" + part.field() + "-subject"));
+        };
+    }
+
+    private static byte[] encoded(Part part, Draft.Text text, SchemaChoice.Chosen chosen) {
+        try {
+            return chosen.encoder().encode(text.json(), text.types());
+        } catch (UnencodableException misfit) {
+            throw new FailedException(
+                    "the " + part.field() + " does not fit " + chosen.title() + ": " + misfit.getMessage());
+        }
+    }
+
+    /**
+     * Leaves the schema's name to the record's header, if that has it, so that a key keeps its bytes. Removes a header
+     * with another name, since readers would follow it.
+     */
+    private static byte[] withoutHeader(Part part, byte[] framed, Headers headers) {
+        Header header = headers.lastHeader(part.header());
+        byte[] name = header == null ? null : header.value();
+        if (name != null
+                && name.length <= framed.length
+                && Arrays.equals(name, 0, name.length, framed, 0, name.length)) {
+            return Arrays.copyOfRange(framed, name.length, framed.length);
+        }
+        headers.remove(part.header());
+        return framed;
+    }
+}

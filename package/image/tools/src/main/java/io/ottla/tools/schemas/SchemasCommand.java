@@ -1,0 +1,148 @@
+package io.ottla.tools.schemas;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.command.Options;
+import io.ottla.tools.command.Program;
+import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.registry.RegistryClient;
+import io.ottla.tools.registry.Subjects;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The main class of {@code ottla schemas}. It reads the arguments, and leaves the work to {@link Steps}. */
+public final class SchemasCommand {
+    private static final String SEE_HELP = "; see 'ottla schemas --help'";
+    private static final String HELP = """
+        Usage: ottla schemas list [--names]
+               ottla schemas show SUBJECT [VERSION]
+               ottla schemas show --id ID
+               ottla schemas check|register SUBJECT FILE
+
+        Works with any schema registry that has Confluent's API. A topic's subjects are TOPIC-value and TOPIC-key.
+
+          list      Lists the subjects, each with its latest version.
+          show      Prints a schema, by default the latest one of the subject.
+          check     Tells if a file and its imports can be registered. Changes nothing.
+          register  Registers a file and its imports, if all pass that check.
+
+          --import-path FOLDER          A folder with imports, searched before the file's own. May be repeated.
+          --type avro|protobuf|json     The file's format, if its ending and its text leave that open.
+          --id ID                       The id of the schema to show.
+          --names                       Lists only the names.
+          --json                        Prints the result as one object of JSON.
+          --schema-registry URL         The registry. By default, it is schema.registry.url in the settings, or else port
+                                        8081 of the bootstrap servers.
+          --bootstrap-server HOST:PORT  Brokers of the cluster; by default those of the profile, or else localhost:9092.
+          --command-config FILE         A client's settings, with the login as basic.auth.user.info=NAME:PASSWORD.
+          --profile NAME                Takes the address and the settings from this profile.
+          -h, --help                    Prints this help.
+        """;
+
+    private SchemasCommand() {}
+
+    public static void main(String[] args) throws Throwable {
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        Program.run(() -> run(List.of(args), Program.formats(), out));
+    }
+
+    static void run(List<String> arguments, List<Format> formats, PrintStream out) {
+        Options options = new Options(
+                arguments,
+                Set.of("--json", "--names", "--help", "-h"),
+                Set.of(
+                        "--import-path",
+                        "--type",
+                        "--id",
+                        "--schema-registry",
+                        "--bootstrap-server",
+                        "--command-config"));
+        if (options.has("--help") || options.has("-h")) {
+            out.print(HELP);
+            return;
+        }
+        Consumer<Steps> step = stepOf(options, formats);
+        RegistryClient registry = RegistryClient.connect(options.value("--schema-registry"), settingsOf(options));
+        step.accept(new Steps(new Subjects(registry), new Parser(formats), out, options.has("--json")));
+    }
+
+    /** Finds wrong arguments and files before any registry is asked. */
+    private static Consumer<Steps> stepOf(Options options, List<Format> formats) {
+        List<String> words = options.others();
+        words.forEach(word -> require(!word.startsWith("--"), "there is no option " + word));
+        require(!words.contains(""), "an argument is empty");
+        String name = words.isEmpty() ? "" : words.getFirst();
+        require(!options.has("--id") || name.equals("show"), "--id goes only with 'show'");
+        return switch (name) {
+            case "list" -> {
+                require(words.size() == 1, "'list' takes no subject");
+                yield options.has("--names") && !options.has("--json") ? Steps::listNames : Steps::list;
+            }
+            case "show" -> show(words, options.value("--id", "[0-9]{1,9}", "a number"));
+            case "check", "register" -> {
+                require(
+                        words.size() == 3,
+                        "'" + name + "' takes a subject and a file, such as orders-value order.avsc");
+                List<Bundle.Member> bundle =
+                        bundleOf(SubjectName.parse(words.get(1)), Path.of(words.get(2)), options, formats);
+                yield name.equals("check") ? steps -> steps.check(bundle) : steps -> steps.register(bundle);
+            }
+            default -> throw new WrongUseException("name one step: list, show, check or register" + SEE_HELP);
+        };
+    }
+
+    private static Consumer<Steps> show(List<String> words, Optional<String> id) {
+        require(
+                id.isPresent() == (words.size() == 1) && words.size() <= 3,
+                "'show' takes a subject and maybe a version, or else --id");
+        if (id.isPresent()) {
+            return steps -> steps.show(Integer.parseInt(id.get()));
+        }
+        String version = words.size() == 3 ? words.get(2) : Subjects.LATEST;
+        require(version.matches(Subjects.VERSION), "a version is a number or 'latest', and not '" + version + "'");
+        return steps -> steps.show(SubjectName.parse(words.get(1)), version);
+    }
+
+    private static List<Bundle.Member> bundleOf(SubjectName subject, Path file, Options options, List<Format> formats) {
+        List<Path> importPath =
+                options.all("--import-path").stream().map(Path::of).toList();
+        importPath.forEach(folder -> require(Files.isDirectory(folder), "there is no folder " + folder));
+        String text = SchemaFile.textOf(file);
+        String type = options.value("--type", "(?i)avro|protobuf|json", "avro, protobuf or json")
+                .orElseGet(() -> Language.of(file, text).name());
+        Format format = formats.stream()
+                .filter(one -> one.type().equalsIgnoreCase(type))
+                .findFirst()
+                .orElseThrow();
+        return Bundle.of(SchemaFile.of(file, text, format), subject, format, importPath);
+    }
+
+    private static Properties settingsOf(Options options) {
+        Properties settings = new Properties();
+        options.value("--command-config").ifPresent(file -> {
+            try (InputStream in = Files.newInputStream(Path.of(file))) {
+                settings.load(in);
+            } catch (IOException | IllegalArgumentException unreadable) {
+                throw new WrongUseException("cannot read the settings in " + file);
+            }
+        });
+        settings.put("bootstrap.servers", options.value("--bootstrap-server").orElse("localhost:9092"));
+        return settings;
+    }
+
+    private static void require(boolean isMet, String mistake) {
+        if (!isMet) {
+            throw new WrongUseException(mistake + SEE_HELP);
+        }
+    }
+}
