@@ -140,6 +140,8 @@ public final class LogGuard {
             return giveUp(doing, refused);
         }
         staging.discard();
+        // The undoing may have to wait. Meanwhile, a mirror or a restore must not take the dropped batches for staged.
+        staging.restartAt(log.logEndOffset());
         log.noteShortage(shortage, staging.lastStagedMs());
         unstableBefore = log.producers.firstUnstableOffset();
         unsettled = true;
