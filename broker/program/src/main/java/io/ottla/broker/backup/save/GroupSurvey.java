@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the settings of all groups, and their offsets in the saved topics. For one attempt. */
@@ -56,9 +57,9 @@ final class GroupSurvey {
                 ? metadata.brokers().stream().map(broker -> broker.nodeId())
                 : coordinators.values().stream().map(Leaders.Leader::brokerId);
         for (int brokerId : asked.distinct().toList()) {
-            checkAgrees(brokerId, coordinators);
+            checkServes(brokerId, coordinators);
             readOffsetsAt(brokerId);
-            checkAgrees(brokerId, coordinators);
+            checkServes(brokerId, coordinators);
         }
         readSettings();
         return groups.values().stream()
@@ -74,11 +75,36 @@ final class GroupSurvey {
         return leaders;
     }
 
-    private void checkAgrees(int brokerId, Map<Integer, Leaders.Leader> coordinators) throws IOException {
+    private void checkServes(int brokerId, Map<Integer, Leaders.Leader> coordinators) throws IOException {
         if (!coordinatorsIn(Topics.named(brokers.preferring(brokerId), TOPIC_OF_GROUPS))
                 .equals(coordinators)) {
             throw new IOException("groups change their coordinators");
         }
+        // A list also leaves out a partition whose log is not open yet. Only the question for one of its groups fails.
+        List<Groups.Listed> probes = coordinators.keySet().stream()
+                .filter(partition -> coordinators.get(partition).brokerId() == brokerId)
+                .map(partition -> new Groups.Listed(idIn(partition, coordinators.size()), "", ""))
+                .toList();
+        for (var reply : GroupOffsets.ofAll(brokers, brokerId, probes).entrySet()) {
+            if (reply.getValue().error().isRetriable() && !isPlacedElsewhere(reply.getKey(), brokerId)) {
+                throw new IOException("broker " + brokerId + " has not loaded its groups");
+            }
+        }
+    }
+
+    /** Returns an id that Kafka keeps in this partition. */
+    private static String idIn(int partition, int partitions) {
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> number + "-" + BackupMark.GROUP)
+                .filter(id -> id.hashCode() >= 0 && id.hashCode() % partitions == partition)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Other products place groups by other rules. */
+    private boolean isPlacedElsewhere(String groupId, int brokerId) throws IOException {
+        Reply<Integer> found = Groups.coordinatorOf(brokers.preferring(brokerId), groupId);
+        return found.isOk() && found.value() != brokerId;
     }
 
     private void readOffsetsAt(int coordinator) throws IOException {
