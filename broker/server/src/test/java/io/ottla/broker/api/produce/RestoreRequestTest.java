@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
@@ -77,6 +78,25 @@ class RestoreRequestTest {
         assertThat(send(start, start, start + 1, batchesAt(start)).baseOffset()).isEqualTo(start + 1);
         assertThat(send(start, start + 1, start + 1, batchesAt()).logStartOffset())
                 .isEqualTo(start);
+    }
+
+    @Test
+    void batchesThatTheDiskHasRefusedAreNotSkipped() {
+        send(0, 0, 1, batchesAt(0));
+        Partition partition = broker.partition("restored", 0);
+        broker.service
+                .partitions()
+                .tableOf(partition.name())
+                .environment()
+                .files()
+                .closeAll();
+        broker.disk.refuseFilesWhile(() -> true);
+        assertThat(errorOf(1, 2, batchesAt(1))).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+        broker.disk.refuseFilesWhile(() -> false);
+
+        send(0, 1, 3, batchesAt(1, 2));
+
+        assertThat(Records.values(requests.read("restored", 0, 0).records())).containsExactly("0:v", "1:v", "2:v");
     }
 
     @Test

@@ -21,8 +21,8 @@ import java.util.function.IntFunction;
 
 /** Runs {@code ottla backup} against a simulated cluster and its bucket, one command at a time. */
 final class BackupCommands implements AutoCloseable {
-    /** A few batches fill a pack, and a day takes half a second. */
-    private static final Limits LIMITS = new Limits(9_000, 8, 1_200, 60, 500);
+    /** A few batches fill a pack, and a day takes 300 ms. */
+    private static final Limits LIMITS = new Limits(9_000, 8, 600, 10, 300);
 
     private static final String PREFIX = "backups/";
 
@@ -63,6 +63,7 @@ final class BackupCommands implements AutoCloseable {
             job.problems().forEach(this::note);
             hasSucceeded = job.problems().isEmpty();
         });
+        running.hurry();
     }
 
     /** Encodes each request, since two leaders must not share the memory of its batches. Some answers get lost. */

@@ -26,6 +26,9 @@ import java.util.TreeMap;
 final class BackupModel {
     static final String LEDGER = "ledger";
 
+    /** A part of each new name. Only this model checks such topics. */
+    static final String RENAMED = ".as-of.";
+
     private final SimulatedCluster cluster;
     private final Map<PartitionId, NavigableMap<Long, RecordBatch>> logs = new LinkedHashMap<>();
     private final NavigableMap<Long, Promise> promises = new TreeMap<>();

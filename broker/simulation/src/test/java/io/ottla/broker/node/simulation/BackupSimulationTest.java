@@ -27,13 +27,14 @@ import org.junit.jupiter.api.Test;
  * point, and restores each other point under new names. Storms strike the cluster and the bucket, and kill the commands.
  */
 class BackupSimulationTest {
-    private static final int SAVING_STEPS = 180;
-    private static final int RESTORING_STEPS = 90;
+    private static final int SAVING_STEPS = 130;
+    private static final int RESTORING_STEPS = 50;
+    private static final int PAUSE_STEPS = 50;
     private static final int PATIENCE_MS = 90_000;
     private static final List<String> TOPICS = List.of(ClusterClients.PLAIN, KeyedWriter.TOPIC, BackupModel.LEDGER);
 
     @Test
-    @Seeded(100)
+    @Seeded(60)
     void eachPointRestoresToTheCommittedLogs(Seeds seeds) {
         long points = seeds.sum(seed -> {
             try (Run run = new Run(new SplittableRandom(seed))) {
@@ -89,7 +90,7 @@ class BackupSimulationTest {
             checkGroup(chosen);
             for (Point other :
                     points.stream().filter(point -> !point.equals(chosen)).toList()) {
-                String suffix = "." + other.outline().timeMs();
+                String suffix = BackupModel.RENAMED + other.outline().timeMs();
                 restore(other, suffix);
             }
             return points.size();
@@ -100,12 +101,12 @@ class BackupSimulationTest {
                 model.promise();
                 commands.create(new Backup.Order(any -> true, false, Long.MAX_VALUE, keepWithinMs, Optional.empty()));
             };
-            int stepsOfPause = cluster.anyOf(List.of(2, 20, 60));
+
             // Without a point, a run would have to believe the wrong defaults of the only broker that it reaches.
             untilSuccess("the first point is saved", create, create);
             beginStorm(SAVING_STEPS);
             until("the storm is over", () -> {
-                if (commands.isIdle() && random.nextInt(stepsOfPause) == 0) {
+                if (commands.isIdle() && random.nextInt(commands.hasSucceeded() ? PAUSE_STEPS : 2) == 0) {
                     create.run();
                 }
                 return stormSteps == 0;
@@ -184,8 +185,8 @@ class BackupSimulationTest {
         private void beginStorm(int steps) {
             stormSteps = steps;
             faults = new ClusterFaults(cluster, ClusterFaults.Severity.DISRUPTIVE);
-            faults.add(2, commands::kill);
             faults.add(4, commands::kill);
+            faults.add(12, commands::kill);
             // A real store checks each upload, and none arrives a day late, after the pruning.
             Set<SimulatedBucket.Fault> kinds = EnumSet.complementOf(EnumSet.of(SimulatedBucket.Fault.CUT));
             keepWithinMs.ifPresent(

@@ -48,8 +48,8 @@ final class ClusterChecks {
 
     void changed(PartitionId id, PartitionRegistration now) {
         // Brokers remove records from these topics, so their clients check them.
-        if (id.topic().startsWith(KeyedWriter.TOPIC)
-                || List.of(SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
+        if (id.topic().contains(BackupModel.RENAMED)
+                || List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
                         .contains(id.topic())) {
             return;
         }

@@ -35,6 +35,7 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
     private final Set<PeerAddress> known = new LinkedHashSet<>(BOOTSTRAP);
     private final Map<Integer, PeerAddress> running = new TreeMap<>();
     private boolean hasStalled;
+    private int firstPollMs = 4;
 
     interface Program {
         void run(SimulatedCommand command, Consumer<String> out) throws IOException, InterruptedException;
@@ -74,6 +75,11 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
         code.kill();
     }
 
+    /** Lets a command with many requests take less virtual time, which makes its simulation cheaper. */
+    void hurry() {
+        firstPollMs = 1;
+    }
+
     SimulatedCommand withoutRightTo(ApiKey api) {
         forbidden = Optional.of(api);
         return this;
@@ -107,7 +113,7 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
                 .orElseThrow(() -> new IOException("connection refused"));
         List<ApiMessage> answers = new ArrayList<>();
         node.handle(call.api(), call.api().versions().highest(), call.newest(), answers::add);
-        for (int ms = 4; answers.isEmpty(); ms *= 2) {
+        for (int ms = firstPollMs; answers.isEmpty(); ms *= 2) {
             if (node.hasEnded() || ms > ClusterAdmin.ANSWER_TIMEOUT_MS) {
                 throw new IOException("no answer");
             }
