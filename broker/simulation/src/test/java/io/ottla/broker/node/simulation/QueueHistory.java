@@ -138,6 +138,10 @@ final class QueueHistory {
         }
     }
 
+    int finishedRecords() {
+        return finishedAtMs.size();
+    }
+
     /** Called when the group has finished all records of the source. */
     KeyHistory.Counts check(PartitionId source, PartitionId deadLetters) {
         Set<Long> dead = offsetsWithLetters(source, deadLetters);

@@ -89,6 +89,11 @@ final class SimulatedQueue {
         }
     }
 
+    /** The number of records whose last acknowledgement a broker has confirmed. */
+    int finishedRecords() {
+        return history.finishedRecords();
+    }
+
     /** Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped. */
     KeyHistory.Counts drainAndCheck() {
         long endMs = cluster.network().nowMs() + PATIENCE_MS;
