@@ -6,6 +6,7 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.ReadOnlyDiskException;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.journal.JournalReplay;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -126,7 +127,22 @@ public final class FoundFolders implements AutoCloseable {
     }
 
     private void refuse(Path path, IOException refused) {
-        refusals.put(path, RefusalReason.of(refused) + "; " + remedy(refused) + "choose another folder");
+        refusals.put(path, RefusalReason.of(refused) + "; " + remedy(refused) + lastResort(path));
+    }
+
+    private String lastResort(Path path) {
+        return hasJournal(path)
+                ? "see docs/recovery.md#the-journal-cannot-be-applied. Keep the folder: its journal may have the only"
+                        + " copy of acknowledged records"
+                : "choose another folder";
+    }
+
+    private boolean hasJournal(Path path) {
+        try {
+            return new JournalFolder(disk, path).exists();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     private static String remedy(IOException refused) {

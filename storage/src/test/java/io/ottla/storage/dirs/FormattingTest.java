@@ -225,6 +225,17 @@ class FormattingTest {
     }
 
     @Test
+    void advisesToKeepAFolderWithAJournal() throws Exception {
+        bed.open().close();
+        bed.disk.createFolders(DirsTestBed.A.resolve("ottla-journal"));
+        bed.disk.inject((operation, path) ->
+                operation == Operation.DELETE ? Optional.of(new ReadOnlyDiskException(path, null)) : Optional.empty());
+        assertThatThrownBy(bed::open)
+                .hasMessageContaining("mount it for writing, or see docs/recovery.md#the-journal-cannot-be-applied")
+                .hasMessageNotContaining("another folder");
+    }
+
+    @Test
     void saysWhatToDoAboutAFullOrReadOnlyFolder() {
         assertRefusedAfter(
                 new DiskFullException(DirsTestBed.A, null),
