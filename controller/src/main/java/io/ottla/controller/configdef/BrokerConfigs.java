@@ -252,7 +252,7 @@ public final class BrokerConfigs {
     }
 
     /** The first of the broker keys that set the default of a topic key. */
-    static Optional<String> brokerKeyOfTopic(String name) {
+    public static Optional<String> brokerKeyOfTopic(String name) {
         return Optional.ofNullable(TOPIC_SYNONYMS.get(name))
                 .map(synonyms -> synonyms.getFirst().name());
     }

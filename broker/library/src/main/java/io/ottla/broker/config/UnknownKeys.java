@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.text.Typos;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ public final class UnknownKeys {
             return Optional.of(misplaced("group", "group." + key));
         }
         if (ConfigDefinitions.topic().find(key).isPresent()) {
-            return Optional.of(misplaced("topic", "log." + key));
+            return Optional.of(
+                    misplaced("topic", BrokerConfigs.brokerKeyOfTopic(key).orElse("log." + key)));
         }
         return closest(key)
                 .or(() -> closest(key, Stream.concat(OttlaKeys.names(), TierKeys.NAMES.stream())))

@@ -97,6 +97,7 @@ class WrongSettingsTest {
         "ottla.metric.listener, did you mean ottla.metrics.listener?",
         "share.delivery.count.limit, did you mean group.share.delivery.count.limit?",
         "retention.ms, did you mean log.retention.ms?",
+        "flush.messages, did you mean log.flush.interval.messages?",
         "share.auto.offset.reset, set it for each group",
         "ottla.delivery.delay.ms, set it for each topic"
     })
