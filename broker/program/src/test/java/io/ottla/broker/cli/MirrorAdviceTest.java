@@ -137,7 +137,24 @@ class MirrorAdviceTest {
 
             assertThat(old.succeed("promote", "old", "--dry-run"))
                     .contains("Note: transaction.max.timeout.ms is 3600000 at the source, but 900000 here")
-                    .doesNotContain("offsets.retention.minutes");
+                    .doesNotContain("offsets.retention.minutes", "power failure");
+        }
+    }
+
+    @Test
+    void aDefaultForFlushesThatOnlyTheSourceHasIsNoted() throws Exception {
+        Map<String, String> durable = Map.of("log.flush.interval.messages", "1");
+        for (Map<String, String> here : List.of(Map.<String, String>of(), durable)) {
+            try (var old = new MirrorSites(durable, Map.of(), here)) {
+                old.source.create("plain", Map.of());
+                old.source.create("own", Map.of("flush.messages", "1"));
+                old.succeed("start", "old", "--topics", "plain|own");
+
+                assertThat(old.succeed("promote", "old", "--dry-run").lines())
+                        .filteredOn(line -> line.contains("power failure"))
+                        .hasSize(here.isEmpty() ? 1 : 0)
+                        .allMatch(line -> line.contains("records of plain. Set log.flush.interval.messages=1"));
+            }
         }
     }
 }

@@ -69,6 +69,13 @@ class CopiedSettingsTest {
         assertThat(settings.dropped()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"flush.messages, TOPIC, true", "flush.ms, TOPIC, true", "flush.messages, DEFAULT, false"})
+    void onlyATopicsOwnSettingsForFlushesAreCopied(String key, ConfigSource source, boolean isCopied) {
+        assertThat(sorted(List.of(entry(key, 1, source))).copied().containsKey(key))
+                .isEqualTo(isCopied);
+    }
+
     @Test
     void tombstonesThatStayForEverAtTheSourceDoSoHere() {
         assertThat(sorted(List.of(entry("delete.retention.ms", -1, ConfigSource.DEFAULT)))
