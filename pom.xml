@@ -83,6 +83,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snappy.version>1.1.10.12</snappy.version>
     <zstd.version>1.5.7-28</zstd.version>
 
@@ -108,6 +109,7 @@
     <reactor-kafka.version>1.3.25</reactor-kafka.version>
     <spring-boot.version>4.1.2</spring-boot.version>
     <spring-kafka.version>4.1.2</spring-kafka.version>
+    <strimzi-api.version>1.2.0</strimzi-api.version>
     <strimzi-oauth.version>0.17.1</strimzi-oauth.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <vertx.version>5.1.1</vertx.version>
@@ -209,6 +211,11 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-javalite</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -128,9 +128,15 @@
       </build>
     </profile>
     <profile>
-      <!-- A real plug-in, and the older releases of Kafka from which a cluster is moved or mirrored. -->
+      <!-- Strimzi's resources, a real plug-in, and the older releases of Kafka from which a cluster is moved or mirrored. -->
       <id>long</id>
       <dependencies>
+        <dependency>
+          <groupId>io.strimzi</groupId>
+          <artifactId>api</artifactId>
+          <version>${strimzi-api.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.strimzi</groupId>
           <artifactId>kafka-oauth-server</artifactId>

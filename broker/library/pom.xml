@@ -22,6 +22,12 @@
       <artifactId>ottla-broker-console</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only for ottla.provision.files. -->
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- These come with the modules below too. Maven prefers the nearest version of a library, so in a user's project
          they must not lie five modules deep. -->
     <dependency>

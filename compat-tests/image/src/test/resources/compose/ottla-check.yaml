@@ -1,4 +1,4 @@
-# As in docs/containers.md, with a second service that waits for the broker and then creates a topic.
+# As in docs/containers.md: the broker creates a topic before it is healthy.
 services:
   kafka:
     image: ottla
@@ -9,15 +9,7 @@ services:
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT
       KAFKA_INTER_BROKER_LISTENER_NAME: PLAINTEXT
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+      KAFKA_CREATE_TOPICS: made-by-compose:3
     healthcheck:
       test: ["CMD", "ottla", "check"]
       interval: 5s
-
-  topics:
-    image: ottla
-    entrypoint: ["/bin/sh", "-c"]
-    command: |
-      "
-      ottla check --bootstrap-server kafka:9092 --wait
-      kafka-topics --bootstrap-server kafka:9092 --create --if-not-exists --topic made-by-compose --partitions 3
-      "

@@ -32,6 +32,7 @@ class ArrowsTest {
             "testing",
             "node",
             "config",
+            "provision",
             "observe.console",
             "mirror",
             "api",
@@ -118,6 +119,7 @@ class ArrowsTest {
         "io.prometheus.., io.ottla.broker.observe.prometheus..",
         "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.registry|observe.web|observe.prometheus|testing.http]..",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
+        "org.snakeyaml.., io.ottla.broker.provision.format",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "org.apache.kafka.., io.ottla.plugin.kafka",
         "io.ottla.plugin.kafka.., io.ottla.plugin.kafka"

@@ -28,6 +28,7 @@ class PureCoresTest {
                     "io.ottla.broker.data.share.flight..",
                     "io.ottla.broker.dispatch.quota..",
                     "io.ottla.broker.data.wait..",
+                    "io.ottla.broker.provision.plan..",
                     "io.ottla.broker.data.fetchsession..")
             .and(DescribedPredicate.not(resideInAnyPackage(
                     "io.ottla.storage.disk..", "io.ottla.controller.driver..", "io.ottla.wire.codegen..")));

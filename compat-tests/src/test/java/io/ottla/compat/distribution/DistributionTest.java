@@ -31,6 +31,7 @@ class DistributionTest {
             "pcollections",
             "protobuf-javalite",
             "jose4j",
+            "snakeyaml-engine",
             "re2j",
             String.join("|", CODECS),
             "prometheus-metrics-(exposition-textformats|model|config)",

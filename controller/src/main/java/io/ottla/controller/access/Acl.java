@@ -52,6 +52,12 @@ public record Acl(
                 .permissionType(permissionType);
     }
 
+    /** The same ACL, with an IPv6 address in the one spelling that filters and clients are compared by. */
+    public Acl withCanonicalHost() {
+        return new Acl(
+                resourceType, resourceName, patternType, principal, Hosts.canonical(host), operation, permissionType);
+    }
+
     boolean isPrefixed() {
         return patternType == PREFIXED;
     }

@@ -47,6 +47,17 @@ final class OttlaKeys {
     /** How often a broker of a cluster reads all its records to find damage; 0 for never. */
     static final String SCRUB_INTERVAL_MS = "ottla.scrub.interval.ms";
 
+    /** The topics that a broker creates at its start. */
+    static final String PROVISION_TOPICS = "ottla.provision.topics";
+
+    /** The files and folders with the resources that a broker adds at its start. */
+    static final String PROVISION_FILES = "ottla.provision.files";
+
+    /** Comes from {@code KAFKA_CREATE_TOPICS}. It is no known key, since that would turn the image's default file off. */
+    static final String CREATE_TOPICS = "create.topics";
+
+    static final String CREATE_TOPICS_SEPARATOR = "create.topics.separator";
+
     /** How many threads can work on partitions at the same time. */
     static final String SHARDS = "ottla.shards";
 
@@ -56,6 +67,8 @@ final class OttlaKeys {
     private static final Set<String> ALL = Set.of(
             JOURNAL_MAX_BYTES,
             SHARDS,
+            PROVISION_TOPICS,
+            PROVISION_FILES,
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             StateBudget.KEY,
@@ -94,6 +107,13 @@ final class OttlaKeys {
 
     static boolean has(String key) {
         return ALL.contains(key) || ofSource(key).isPresent();
+    }
+
+    static boolean declaresResources(Map<String, String> given, NodeSettings node) {
+        return node.isBroker()
+                && (given.containsKey(PROVISION_TOPICS)
+                        || given.containsKey(PROVISION_FILES)
+                        || given.containsKey(CREATE_TOPICS));
     }
 
     /** The key of a client within a key of {@link MirrorSettings}. */

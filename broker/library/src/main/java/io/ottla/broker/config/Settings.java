@@ -100,6 +100,11 @@ public record Settings(
         return OttlaKeys.consoleWrites(configs.given());
     }
 
+    /** True if this broker adds topics or users at its start. */
+    public boolean declaresResources() {
+        return OttlaKeys.declaresResources(configs.given(), node);
+    }
+
     /** The compressed batches whose records the broker checks. */
     public CompressionCheck compressionCheck() {
         return OttlaKeys.compressionCheck(configs.given());

@@ -175,6 +175,9 @@ final class SettingsReader {
         if (node.isBroker() && values.booleanValue(TierKeys.ENABLE)) {
             new TierReader(given).read(values);
         }
+        if (OttlaKeys.declaresResources(given, node)) {
+            ProvisionSettings.read(given, quorum, keys.warnings()::add);
+        }
         if (given.containsKey(TestListener.KEY)) {
             TestListener.check(given, node, network);
         }

@@ -44,6 +44,7 @@ public final class UnknownKeys {
         List<String> warnings = new ArrayList<>();
         List<String> unexplained = new ArrayList<>(
                 given.keySet().stream().filter(key -> !isKnown(key)).sorted().toList());
+        unexplained.removeAll(List.of(OttlaKeys.CREATE_TOPICS, OttlaKeys.CREATE_TOPICS_SEPARATOR));
         if (unexplained.removeIf(StrayLines::isStandIn)) {
             warnings.add(strayLines(given, places));
         }

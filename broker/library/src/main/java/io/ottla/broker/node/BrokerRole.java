@@ -33,6 +33,8 @@ import java.util.concurrent.TimeoutException;
 
 /** A node's broker: the list of its parts, and the steps of their start. Used on the thread that starts the node. */
 final class BrokerRole {
+    private static final BrokerPart ABSENT = new BrokerPart() {};
+
     private final Node node;
     private final NetworkWiring network;
     private final MembershipWiring membership;
@@ -49,6 +51,7 @@ final class BrokerRole {
     private final StallWiring stalls;
     private final TelemetryWiring telemetry;
     private final Optional<MirrorWiring> mirrors;
+    private final Optional<ProvisionWiring> provision;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
     private final List<BrokerPart> parts;
@@ -85,6 +88,7 @@ final class BrokerRole {
         mirrors = node.settings().configs().namesSources()
                 ? Optional.of(new MirrorWiring(node, network, service, replication.others()))
                 : Optional.empty();
+        provision = provisionIfDeclared();
         parts = List.of(
                 partitions,
                 tier,
@@ -108,8 +112,15 @@ final class BrokerRole {
                 logReports,
                 telemetry,
                 schemas,
-                mirrors.isPresent() ? mirrors.get() : new BrokerPart() {},
+                mirrors.isPresent() ? mirrors.get() : ABSENT,
+                provision.isPresent() ? provision.get() : ABSENT,
                 network);
+    }
+
+    private Optional<ProvisionWiring> provisionIfDeclared() {
+        return node.settings().declaresResources()
+                ? Optional.of(new ProvisionWiring(node, network, replication.others()))
+                : Optional.empty();
     }
 
     /**
@@ -146,16 +157,15 @@ final class BrokerRole {
         folders.sendAll();
         node.progress().complete();
         parts.forEach(BrokerPart::begin);
+        if (provision.isPresent()) {
+            provision.get().awaitSettled();
+        }
     }
 
     private HandlerTable handlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
         Handlers handlers = new Handlers(
-                node.settings(),
-                cluster.controller(),
-                cluster.commands(),
-                network.nodeAddresses(),
-                network.tls(),
-                node.mutations());
+                node.settings(), cluster.controller(), cluster.commands(), network.tls(), node.mutations());
+        handlers.addDiscovery(network.nodeAddresses(), provision);
         handlers.add(DiscoveryHandlers.ofCluster(
                 cluster.controller()::image,
                 network.nodeAddresses(),
@@ -164,6 +174,9 @@ final class BrokerRole {
                 mirrors.isPresent() ? Optional.of(mirrors.get().question()) : Optional.empty()));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
+        if (provision.isPresent()) {
+            provision.get().askThrough(handlers.table(Optional.empty()));
+        }
         return handlers.table(cluster.link());
     }
 

@@ -32,6 +32,7 @@ import io.ottla.controller.decide.CreateTopics.NewTopic;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +55,12 @@ final class Handlers {
      * Begins with the APIs that need only the controller.
      *
      * @param commands creates topics that clients need
-     * @param addresses tells clients where to reach each broker
      * @param tls checks changes to keys and certificates; empty if no listener uses TLS
      */
     Handlers(
             Settings settings,
             Controller controller,
             BrokerCommands commands,
-            NodeAddresses addresses,
             Optional<TlsEndpoints> tls,
             MutationQuotas mutations) {
         this.tls = tls;
@@ -70,7 +69,6 @@ final class Handlers {
         this.commands = commands;
         ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
                 settings.node().nodeId(), settings.configs(), controller::image, this::refusalOfTls);
-        all.addAll(discovery(addresses));
         all.addAll(ofEveryNode(settings, controller, ownConfig, mutations));
         all.addAll(ConfigHandlers.ofBroker(controller, ownConfig));
     }
@@ -106,16 +104,24 @@ final class Handlers {
         return new HandlerTable(offered);
     }
 
-    private List<ApiHandler<?, ?>> discovery(NodeAddresses addresses) {
-        Optional<AutoCreation> autoCreation = settings.broker().autoCreateTopics()
-                ? Optional.of(new AutoCreation(commands::createTopics, plannedTopics(), namesOfMirrors()))
-                : Optional.empty();
-        return DiscoveryHandlers.ofBroker(
+    /** @param addresses tells clients where to reach each broker */
+    void addDiscovery(NodeAddresses addresses, Optional<ProvisionWiring> provision) {
+        all.addAll(DiscoveryHandlers.ofBroker(
                 controller::image,
                 addresses,
-                autoCreation,
+                settings.broker().autoCreateTopics() ? Optional.of(autoCreation(provision)) : Optional.empty(),
                 coordinatorTopics(settings, controller, commands),
-                settings.broker().maxRequestPartitions());
+                settings.broker().maxRequestPartitions()));
+    }
+
+    private AutoCreation autoCreation(Optional<ProvisionWiring> provision) {
+        Map<String, Supplier<NewTopic>> planned = new HashMap<>(plannedTopics());
+        Predicate<String> isReserved = namesOfMirrors();
+        if (provision.isPresent()) {
+            provision.get().plannedTopics().forEach(planned::putIfAbsent);
+            isReserved = isReserved.or(provision.get().pendingNames());
+        }
+        return new AutoCreation(commands::createTopics, planned, isReserved);
     }
 
     private Predicate<String> namesOfMirrors() {

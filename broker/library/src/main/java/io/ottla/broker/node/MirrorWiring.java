@@ -7,9 +7,7 @@ import io.ottla.broker.config.MirrorSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.HandlerTable;
-import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.mirror.ChosenNames;
 import io.ottla.broker.mirror.Mirrors;
@@ -37,8 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -124,8 +120,6 @@ final class MirrorWiring implements BrokerPart {
                             toOwnCluster.orElseThrow(), others.get()::addressOf, SourceCluster.TIMEOUT_MS, waiting)
                     .preferring(node.id());
         }
-        String listener = node.settings().network().interBrokerListenerName();
-        Access access = Authorizers.ownAccess(node.settings());
         boolean hasPlugIn =
                 ForeignClasses.hasAuthorizer(node.settings().configs().given());
         return (brokerId, call) -> {
@@ -134,18 +128,7 @@ final class MirrorWiring implements BrokerPart {
                 throw new IOException("a single node cannot copy ACLs to an authorizer from a plug-in."
                         + " Create them yourself, and leave out --acls");
             }
-            var answer = OwnCall.begin(
-                    handlers, listener, call.newest(), access, node.machine().nowMs());
-            try {
-                waiting.await(answer, SourceCluster.TIMEOUT_MS);
-                return answer.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("this broker stops", e);
-            } catch (ExecutionException | TimeoutException e) {
-                throw new IOException(
-                        "this broker does not answer " + call.api().apiName(), e);
-            }
+            return new OwnCalls(node, handlers, SourceCluster.TIMEOUT_MS, waiting).send(brokerId, call);
         };
     }
 

@@ -80,6 +80,16 @@ final class StartProgress {
         }
     }
 
+    /** Waits for a step that holds up only the node's readiness, after {@link #complete}. */
+    void awaitWhileServing(CompletableFuture<Void> done, long patienceMs, String what) throws InterruptedException {
+        step = what;
+        try {
+            waiting.await(done, patienceMs);
+        } catch (TimeoutException | ExecutionException unfinished) {
+            // The step goes on, and its owner reports it.
+        }
+    }
+
     /** Waits for a step, for {@value #PATIENCE_S} seconds at most. */
     void await(CompletableFuture<Void> done, String what) throws TimeoutException, InterruptedException {
         step = what;

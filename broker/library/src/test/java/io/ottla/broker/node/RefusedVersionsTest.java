@@ -75,9 +75,9 @@ class RefusedVersionsTest {
                 settings,
                 controller,
                 BrokerCommands.to(controller),
-                new NodeAddresses(1, Set.of()),
                 Optional.empty(),
                 new MutationQuotas(settings.configs(), StateBudget.unlimited()));
+        handlers.addDiscovery(new NodeAddresses(1, Set.of()), Optional.empty());
         ClientQuotas quotas =
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);

@@ -37,12 +37,16 @@ public final class FileText {
     /** Like {@link #read}, but keeps invisible characters and special blanks. */
     public static String readVerbatim(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new IOException("it is too large for a settings file");
-            }
-            return new String(bytes, encoding(bytes));
+            return readVerbatim(in);
         }
+    }
+
+    public static String readVerbatim(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException("it is too large for a settings file");
+        }
+        return new String(bytes, encoding(bytes));
     }
 
     public static String decode(byte[] bytes) {

@@ -16,10 +16,12 @@ public final class Commands {
 
     static int run(String[] args, PrintStream out, PrintStream err) {
         return switch (args[0]) {
+            case "apply" -> new ApplyProgram(System.in, out, err).run(args);
             case "backup" -> new BackupProgram(out, err).run(args);
             case "balance", "drain" -> new BalanceProgram(out, err).run(args);
             case "certificates" -> new CertificatesProgram(System.getProperty("ottla.machine", ""), out, err).run(args);
             case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);
+            case "export" -> new ExportProgram(out, err).run(args);
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
             case "groups" -> new GroupsProgram(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);

@@ -21,24 +21,26 @@ import java.util.function.Supplier;
 public final class AutoCreation {
     private final TopicCreator creator;
     private final Map<String, Supplier<NewTopic>> planned;
-    private final Predicate<String> isKeptForMirror;
+    private final Predicate<String> isReserved;
 
-    /** @param planned the topics that have settings of their own, by their names */
-    public AutoCreation(
-            TopicCreator creator, Map<String, Supplier<NewTopic>> planned, Predicate<String> isKeptForMirror) {
-        this.isKeptForMirror = isKeptForMirror;
+    /**
+     * @param planned the topics that have settings of their own, by their names
+     * @param isReserved true for the names of mirrors, and of declared topics that the broker has yet to create
+     */
+    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned, Predicate<String> isReserved) {
+        this.isReserved = isReserved;
         this.creator = creator;
         this.planned = planned;
     }
 
     /**
-     * Creates the topics. Internal topics and the names of mirrors are skipped without an error: the brokers create them.
+     * Creates the topics. Internal topics and reserved names are skipped without an error: the brokers create them.
      *
      * @param done gets the errors by topic name, maybe on another thread. It is an error if a topic already exists
      */
     public void create(Collection<String> names, Consumer<Map<String, ApiError>> done) {
         List<NewTopic> topics = names.stream()
-                .filter(name -> !InternalTopics.contains(name) && !isKeptForMirror.test(name))
+                .filter(name -> !InternalTopics.contains(name) && !isReserved.test(name))
                 .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
                 .toList();
         if (topics.isEmpty()) {

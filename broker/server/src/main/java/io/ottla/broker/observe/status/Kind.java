@@ -35,6 +35,7 @@ public enum Kind {
     STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     BACKUP_OLD(Level.WARNING, "docs/recovery.md#the-backup-is-too-old"),
+    DECLARED_MISSING(Level.WARNING, "docs/provisioning.md#in-a-cluster"),
     SCHEMAS_UNUSABLE(Level.WARNING, "docs/recovery.md#the-schema-registry-refuses-changes"),
     MIRROR_SOURCE_MISSING(Level.WARNING, "docs/mirrors.md#start"),
     MIRROR_BEHIND(Level.WARNING, "docs/mirrors.md#watch-it"),

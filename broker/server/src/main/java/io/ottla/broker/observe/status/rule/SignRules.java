@@ -55,6 +55,7 @@ record SignRules(int brokerId, Sign sign) {
             case UPLOAD_WAITS -> uploadWaits();
             case CERTIFICATE -> certificate();
             case SCHEMAS -> schemas();
+            case DECLARED_MISSING -> declaredMissing();
             case KEY_HOLDS_UP -> keyHoldsUp();
             case MIRROR_STOPPED -> mirrorStopped();
             case MIRROR_INCOMPLETE -> mirrorIncomplete();
@@ -235,6 +236,14 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.SCHEMAS_UNUSABLE, "The schema registry of " + broker() + " cannot use the topic _schemas")
                 .because(said(sign.detail()))
                 .remedy("Correct the topic's settings, its replicas or the brokers' rights. No restart is needed.");
+    }
+
+    private Finding declaredMissing() {
+        return of(Kind.DECLARED_MISSING, "Some topics, users or groups that " + broker() + " declares are missing")
+                .because("This concerns " + sign.detail()
+                        + ". The broker's log has the reason, after 'Not yet as declared'.")
+                .remedy("Start the missing brokers, or make the brokers super users; the broker keeps trying."
+                        + " If the declaration is wrong, correct it and restart the broker.");
     }
 
     private Finding keyHoldsUp() {

@@ -69,6 +69,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         CERTIFICATE,
         /** The detail tells why the schema registry cannot use its topic. */
         SCHEMAS,
+        /** Counts the problems with the resources that the settings declare. The detail is the place of the first. */
+        DECLARED_MISSING,
         /** The amount is a mirror's lag in milliseconds. The detail has its source, a blank, and the lag in records. */
         MIRROR_LAG,
         /** The detail is the reason. */

@@ -1,0 +1,223 @@
+package io.ottla.broker.provision;
+
+import io.ottla.broker.peer.client.Acls;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Quotas;
+import io.ottla.broker.peer.client.Reassignments;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.Found;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.image.ClientQuotasImage.Entity;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Reads a cluster's state in few requests. It leaves out the parts that nothing declares, which need further rights. */
+public final class Survey {
+    /** The keys of a broker that give the defaults of {@link Found#GUARDED_KEYS}. */
+    private static final List<String> KEYS_OF_DEFAULTS = List.of(
+            "log.retention.ms",
+            "log.retention.minutes",
+            "log.retention.hours",
+            "log.retention.bytes",
+            "log.cleaner.delete.retention.ms",
+            "log.cleanup.policy");
+
+    private final BrokerCalls brokers;
+
+    public Survey(BrokerCalls brokers) {
+        this.brokers = brokers;
+    }
+
+    /** Reads what {@link Plan#toMatch} needs. */
+    public Found toMatch(Declared declared) throws IOException {
+        MetadataResponse metadata = metadataOf(declared);
+        Map<String, Found.Topic> topics = described(existing(metadata));
+        return withUsersAndGroups(declared, topics, topics.isEmpty() ? Map.of() : topicDefaults(metadata));
+    }
+
+    /** Reads what {@link Plan#toAdd} needs. Topics come without their settings. */
+    Found toAdd(Declared declared) throws IOException {
+        Map<String, Found.Topic> topics = new TreeMap<>();
+        for (MetadataResponseTopic topic : existing(metadataOf(declared))) {
+            topics.put(
+                    topic.name(),
+                    new Found.Topic(topic.partitions().size(), replicas(topic, Map.of()), Map.of(), Map.of()));
+        }
+        return withUsersAndGroups(declared, topics, Map.of());
+    }
+
+    /** Reads all that an export holds. */
+    public Found toExport() throws IOException {
+        List<MetadataResponseTopic> topics = existing(Topics.all(brokers));
+        topics.removeIf(MetadataResponseTopic::isInternal);
+        Reply<List<Acl>> acls = Acls.all(brokers);
+        return new Found(
+                described(topics),
+                Map.of(),
+                groups(configuredGroups()),
+                acls.error() == ErrorCode.SECURITY_DISABLED ? List.of() : valueOf(acls, "the ACLs"),
+                quotas(),
+                Set.of());
+    }
+
+    private Found withUsersAndGroups(Declared declared, Map<String, Found.Topic> topics, Map<String, String> defaults)
+            throws IOException {
+        List<Declared.User> users = declared.users();
+        return new Found(
+                topics,
+                defaults,
+                groups(declared.groups().stream().map(Declared.Group::name).toList()),
+                declared.hasAcls() ? acls() : List.of(),
+                users.stream().anyMatch(user -> user.quotas().isPresent()) ? quotas() : Map.of(),
+                users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Set.of());
+    }
+
+    private MetadataResponse metadataOf(Declared declared) throws IOException {
+        return Topics.named(
+                brokers, declared.topics().stream().map(Declared.Topic::name).toList());
+    }
+
+    private static List<MetadataResponseTopic> existing(MetadataResponse metadata) throws IOException {
+        List<MetadataResponseTopic> topics = new ArrayList<>();
+        for (MetadataResponseTopic topic : metadata.topics()) {
+            if (topic.errorCode() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+                topics.add(valueOf(Reply.of(topic, topic.errorCode(), null), "the topic " + topic.name()));
+            }
+        }
+        return topics;
+    }
+
+    private Map<String, Found.Topic> described(List<MetadataResponseTopic> topics) throws IOException {
+        if (topics.isEmpty()) {
+            return Map.of();
+        }
+        // A user who may not see the moves gets none.
+        var moves = Reassignments.ongoing(brokers, Steps.TIMEOUT_MS).value();
+        var settings = settings(
+                ConfigResource.Type.TOPIC,
+                topics.stream().map(MetadataResponseTopic::name).toList());
+        Map<String, Found.Topic> found = new TreeMap<>();
+        for (MetadataResponseTopic topic : topics) {
+            Configs.Described all = settings.get(topic.name());
+            var inherited = all.values(entry -> !all.isOwn(entry) && Found.GUARDED_KEYS.contains(entry.name()));
+            found.put(
+                    topic.name(),
+                    new Found.Topic(
+                            topic.partitions().size(), replicas(topic, moves), all.values(all::isOwn), inherited));
+        }
+        return found;
+    }
+
+    /** A partition that is being moved lists both its old and its new replicas. Only the new ones count. */
+    static SortedSet<Integer> replicas(
+            MetadataResponseTopic topic, Map<TopicPartition, OngoingPartitionReassignment> moves) {
+        SortedSet<Integer> counts = new TreeSet<>();
+        for (var partition : topic.partitions()) {
+            var move = moves.get(new TopicPartition(topic.name(), partition.partitionIndex()));
+            counts.add(
+                    move == null
+                            ? partition.replicaNodes().size()
+                            : move.replicas().size() - move.removingReplicas().size());
+        }
+        return counts;
+    }
+
+    /** Asks a broker, since the synonyms in a topic's description lack a retention in hours or minutes. */
+    private Map<String, String> topicDefaults(MetadataResponse metadata) {
+        Optional<ConfigValues> values =
+                metadata.brokers().stream().findFirst().flatMap(broker -> defaultsAt(broker.nodeId()));
+        Map<String, String> defaults = new TreeMap<>();
+        values.ifPresent(known -> Found.GUARDED_KEYS.forEach(key -> defaults.put(
+                key,
+                known.get(key) instanceof List
+                        ? String.join(",", known.list(key))
+                        : known.get(key).toString())));
+        return defaults;
+    }
+
+    /** Empty if the broker does not tell them. Each reset of such a key then counts as harmful. */
+    private Optional<ConfigValues> defaultsAt(int brokerId) {
+        try {
+            return Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), KEYS_OF_DEFAULTS).stream()
+                    .filter(reply -> reply.isOk() && reply.value().entries().size() == KEYS_OF_DEFAULTS.size())
+                    .map(reply -> BrokerConfigs.of(reply.value().values()).topicValues(Map.of()))
+                    .findFirst();
+        } catch (IOException | InvalidConfigException untold) {
+            return Optional.empty();
+        }
+    }
+
+    /** Before version 1, which came with Kafka 4.1, the request lists no groups. */
+    private List<String> configuredGroups() throws IOException {
+        boolean listsGroups = Nodes.versions(brokers).apiKeys().stream()
+                .anyMatch(api -> api.apiKey() == ApiKey.LIST_CONFIG_RESOURCES.id() && api.maxVersion() >= 1);
+        return listsGroups ? valueOf(Configs.configuredGroups(brokers), "the list of groups with settings") : List.of();
+    }
+
+    private Map<String, Map<String, String>> groups(List<String> ids) throws IOException {
+        Map<String, Map<String, String>> groups = new TreeMap<>();
+        settings(ConfigResource.Type.GROUP, ids).forEach((id, all) -> groups.put(id, all.values(all::isOwn)));
+        return groups;
+    }
+
+    private Map<String, Configs.Described> settings(ConfigResource.Type type, List<String> names) throws IOException {
+        var resources =
+                names.stream().map(name -> new ConfigResource(type, name)).toList();
+        Map<String, Configs.Described> settings = new HashMap<>();
+        for (Reply<Configs.Described> reply : Configs.describe(brokers, resources, null)) {
+            String name = reply.value().resource().name();
+            settings.put(name, valueOf(reply, "the settings of " + name));
+        }
+        return settings;
+    }
+
+    private List<Acl> acls() throws IOException {
+        Reply<List<Acl>> acls = Acls.all(brokers);
+        if (acls.error() == ErrorCode.SECURITY_DISABLED) {
+            throw new UnreadableException("ACLs are declared, but the cluster has no authorizer."
+                    + " Set authorizer.class.name, or leave out the users' authorization");
+        }
+        return valueOf(acls, "the ACLs");
+    }
+
+    private Map<Entity, Map<String, Double>> quotas() throws IOException {
+        return valueOf(Quotas.all(brokers), "the quotas");
+    }
+
+    private Set<String> scramUsers() throws IOException {
+        var mechanisms = valueOf(ScramCredentials.all(brokers), "the users of SCRAM");
+        mechanisms.values().removeIf(ofUser -> !ofUser.contains(Declared.User.MECHANISM));
+        return mechanisms.keySet();
+    }
+
+    private static <T> T valueOf(Reply<T> reply, String what) throws IOException {
+        if (reply.isOk()) {
+            return reply.value();
+        }
+        String message = "cannot read " + what + ": " + reply.reason();
+        throw Steps.mayPass(reply.error()) ? new IOException(message) : new UnreadableException(message);
+    }
+}

@@ -1,0 +1,180 @@
+package io.ottla.broker.provision.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.LogText;
+import io.ottla.broker.text.Typos;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A value in a document, with its key and its place. Each method that expects a form throws a {@link
+ * WrongDeclarationException} for another one.
+ */
+record Field(String file, int line, String key, Value value) {
+    /** A number with an exponent, as Helm and Java print large ones. */
+    private static final Pattern WITH_EXPONENT = Pattern.compile("-?\\d(?:\\.\\d{1,30}[eE]\\+?|[eE]\\+)\\d{1,3}");
+
+    private static final Pattern DECIMAL = Pattern.compile("\\d{1,30}(?:\\.\\d{1,30})?");
+
+    /** From here on, a double lacks some whole numbers. */
+    private static final BigDecimal ROUNDED_FROM = BigDecimal.valueOf(1L << 53);
+
+    private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\\u2018-\\u201F]");
+
+    sealed interface Value {}
+
+    record Nothing() implements Value {}
+
+    record Text(String text, boolean isQuoted) implements Value {}
+
+    record Items(List<Field> items) implements Value {}
+
+    record Entries(Map<String, Field> entries) implements Value {}
+
+    static String place(String file, int line) {
+        return file + ", line " + line;
+    }
+
+    String place() {
+        return place(file, line);
+    }
+
+    WrongDeclarationException wrong(String reason) {
+        return new WrongDeclarationException(place(), LogText.printable(reason));
+    }
+
+    boolean hasValue() {
+        return !(value instanceof Nothing);
+    }
+
+    Map<String, Field> entries() {
+        if (value instanceof Entries map) {
+            return map.entries();
+        }
+        throw wrong(key + " must have fields, each as 'name: value'");
+    }
+
+    List<Field> items() {
+        if (value instanceof Items list) {
+            return list.items();
+        }
+        throw wrong(key + " must be a list");
+    }
+
+    /** A field without a value counts as absent, as in Kubernetes. */
+    Optional<Field> find(String name) {
+        return Optional.ofNullable(entries().get(name)).filter(Field::hasValue);
+    }
+
+    Field get(String name) {
+        return find(name).orElseThrow(() -> wrong(key + " lacks the field " + name));
+    }
+
+    /** Refuses all other fields, and returns this one. */
+    Field only(String... names) {
+        List<String> known = List.of(names);
+        for (Field field : entries().values()) {
+            if (!known.contains(field.key)) {
+                throw field.wrong(key + " has no field " + field.key + advice(field.key, known));
+            }
+        }
+        return this;
+    }
+
+    /** The text as it was written. */
+    String text() {
+        if (!(value instanceof Text scalar)) {
+            throw wrong(key + " must have a single value");
+        }
+        if (scalar.text().indexOf(FileText.UNDECODABLE) >= 0) {
+            throw wrong("this is not text in UTF-8; save the file in that encoding");
+        }
+        return scalar.text();
+    }
+
+    /** A name. The leftovers of a word processor would make it another one, so they count only in quotes. */
+    String name() {
+        String name = text();
+        if (name.isEmpty() || name.getBytes(UTF_8).length > Short.MAX_VALUE / 2) {
+            throw wrong(key + " is " + (name.isEmpty() ? "empty" : "too long"));
+        }
+        boolean isOdd = !FileText.plain(name).equals(name)
+                || TYPOGRAPHIC_QUOTE.matcher(name).lookingAt();
+        if (isOdd && !((Text) value).isQuoted()) {
+            throw wrong(key + " has an invisible character or a typographic quote; remove it, or use straight quotes");
+        }
+        return name;
+    }
+
+    String oneOf(String... words) {
+        return oneOf(List.of(words), word -> word);
+    }
+
+    <T> T oneOf(List<T> choices, Function<T, String> wordOf) {
+        List<String> words = choices.stream().map(wordOf).toList();
+        int index = words.indexOf(text());
+        if (index < 0) {
+            throw wrong(key + " cannot be " + LogText.quoted(text()) + advice(text(), words));
+        }
+        return choices.get(index);
+    }
+
+    /** The value of a setting. A list is joined by commas, and a whole number loses its exponent. */
+    String setting() {
+        if (value instanceof Items list) {
+            return list.items().stream().map(Field::text).collect(Collectors.joining(","));
+        }
+        if (!WITH_EXPONENT.matcher(text()).matches()) {
+            return text();
+        }
+        BigDecimal number = new BigDecimal(text()).stripTrailingZeros();
+        if (number.abs().compareTo(ROUNDED_FROM) >= 0) {
+            throw wrong(key + " is " + text() + ", which may have been rounded; write all its digits, in quotes");
+        }
+        return number.scale() <= 0 ? number.toPlainString() : text();
+    }
+
+    double positiveNumber() {
+        String digits = setting();
+        double number = DECIMAL.matcher(digits).matches() ? Double.parseDouble(digits) : 0;
+        if (number == 0) {
+            throw wrong(key + " must be a number above 0, not " + LogText.quoted(digits));
+        }
+        return number;
+    }
+
+    int count(int max) {
+        String digits = setting();
+        if (!digits.matches("[1-9]\\d{0,9}") || Long.parseLong(digits) > max) {
+            throw wrong(key + " must be a whole number from 1 to " + max + ", not " + LogText.quoted(digits));
+        }
+        return Integer.parseInt(digits);
+    }
+
+    /** The word that was probably meant. */
+    static Optional<String> closest(String given, List<String> words) {
+        return words.stream()
+                .filter(given::equalsIgnoreCase)
+                .findFirst()
+                .or(() -> Typos.closest(given, words.stream()));
+    }
+
+    private static String advice(String given, List<String> words) {
+        return closest(given, words)
+                .map(meant -> "; did you mean " + meant + "?")
+                .orElse(" (allowed: " + String.join(", ", words) + ")");
+    }
+
+    /** Leaves out the value, which may be secret. */
+    @Override
+    public String toString() {
+        return place() + ": " + key;
+    }
+}

@@ -1,0 +1,88 @@
+package io.ottla.broker.provision.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.broker.text.FileText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the password that a {@code secretKeyRef} names: in a {@code Secret} among the documents, or else in a file. */
+final class Passwords {
+    /** Kubernetes' rule for keys. It also keeps a name from leaving its folder. */
+    private static final Pattern FILE_NAME = Pattern.compile("(?!\\.\\.|\\.$)[\\w.-]+");
+
+    /** The marks that editors and {@code echo} put around a line. */
+    private static final Pattern AROUND_LINE = Pattern.compile("\\A\\uFEFF|\\r?\\n\\z");
+
+    private final Map<String, Field> secrets = new HashMap<>();
+    private final List<Path> folders;
+
+    Passwords(List<Field> secrets, List<Path> folders) {
+        this.folders = folders;
+        for (Field secret : secrets) {
+            String name = ResourceReader.nameOf(secret).name();
+            Field first = this.secrets.put(name, secret);
+            if (first != null) {
+                throw secret.wrong("the Secret " + name + " is already declared in " + first.place());
+            }
+        }
+    }
+
+    /** @param password the field of that name in a user's authentication */
+    String of(Field password) {
+        if (password.value() instanceof Field.Text) {
+            throw password.wrong("password must name a Secret, by valueFrom.secretKeyRef with name and key");
+        }
+        Field source = password.only("valueFrom").get("valueFrom").only("secretKeyRef");
+        Field reference = source.get("secretKeyRef").only("name", "key", "optional");
+        String name = fileName(reference.get("name"));
+        String key = fileName(reference.get("key"));
+        String text = Optional.ofNullable(secrets.get(name))
+                .flatMap(secret -> inSecret(secret, key))
+                .or(() -> inFile(name, key))
+                .orElseThrow(() -> reference.wrong("there is no Secret " + name + " with the key " + key
+                        + ", and no file " + name + "/" + key + " in a folder of secrets"));
+        if (text.isEmpty() || text.indexOf(FileText.UNDECODABLE) >= 0) {
+            throw reference.wrong(
+                    "the password in " + name + "/" + key + " is " + (text.isEmpty() ? "empty" : "not text in UTF-8"));
+        }
+        return text;
+    }
+
+    private static String fileName(Field field) {
+        if (!FILE_NAME.matcher(field.text()).matches()) {
+            throw field.wrong(
+                    field.key() + " may have only letters, digits, '-', '_' and '.', and cannot begin with '..'");
+        }
+        return field.text();
+    }
+
+    private static Optional<String> inSecret(Field secret, String key) {
+        return secret.find("stringData")
+                .flatMap(texts -> texts.find(key))
+                .map(Field::text)
+                .or(() -> secret.find("data").flatMap(data -> data.find(key)).map(Passwords::decoded));
+    }
+
+    private static String decoded(Field field) {
+        try {
+            return new String(Base64.getDecoder().decode(field.text().replaceAll("\\s", "")), UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw field.wrong(field.key() + " is not in Base64; plain text belongs under stringData");
+        }
+    }
+
+    private Optional<String> inFile(String name, String key) {
+        return folders.stream()
+                .map(folder -> folder.resolve(name).resolve(key))
+                .filter(file -> !Files.notExists(file))
+                .findFirst()
+                .map(file -> AROUND_LINE.matcher(ResourceFiles.textOf(file)).replaceAll(""));
+    }
+}

@@ -1,0 +1,164 @@
+package io.ottla.broker.provision.plan;
+
+import io.ottla.broker.peer.client.ScramCredentials.Password;
+import io.ottla.broker.peer.client.Topics.NewTopic;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.image.ConfigResource;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** One change to a cluster. It happens as a whole or not at all. */
+public sealed interface Change {
+    /**
+     * The kinds of changes, in the order in which they are made. In this order, a right that a user has before and after
+     * never lapses, and none appears that the user lacks in both states. A new user can log in only when all is there.
+     */
+    enum Stage {
+        CREATE_TOPIC,
+        CONFIGURE_TOPIC,
+        ADD_PARTITIONS,
+        CONFIGURE_GROUP,
+        ADD_DENIAL,
+        ADD_GRANT,
+        REMOVE_GRANT,
+        REMOVE_DENIAL,
+        SET_QUOTAS,
+        SET_PASSWORD;
+
+        /** The name in JSON, on which scripts rely. */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    Stage stage();
+
+    /** Where the resource is declared. */
+    String place();
+
+    /** The name of the topic, group or user. */
+    String name();
+
+    /** Says what to do, such as {@code create the topic orders}. Has no secret. */
+    String text();
+
+    record CreateTopic(String place, NewTopic topic) implements Change {
+        @Override
+        public Stage stage() {
+            return Stage.CREATE_TOPIC;
+        }
+
+        @Override
+        public String name() {
+            return topic.name();
+        }
+
+        @Override
+        public String text() {
+            List<String> details = new ArrayList<>();
+            if (topic.partitions() != CreateTopics.DEFAULT) {
+                details.add("partitions=" + topic.partitions());
+            }
+            if (topic.replicas() != CreateTopics.DEFAULT) {
+                details.add("replicas=" + topic.replicas());
+            }
+            topic.configs().forEach((key, value) -> details.add(key + "=" + value));
+            return "create the topic " + name() + (details.isEmpty() ? "" : " with " + String.join(", ", details));
+        }
+    }
+
+    /** @param resource a topic or a group */
+    record Configure(String place, ConfigResource resource, List<Edit<String>> edits) implements Change {
+        @Override
+        public Stage stage() {
+            return resource.type() == ConfigResource.Type.TOPIC ? Stage.CONFIGURE_TOPIC : Stage.CONFIGURE_GROUP;
+        }
+
+        @Override
+        public String name() {
+            return resource.name();
+        }
+
+        @Override
+        public String text() {
+            String kind = resource.type().name().toLowerCase(Locale.ROOT);
+            return "change the " + kind + " " + name() + ": " + Edit.text(edits, value -> value);
+        }
+    }
+
+    record AddPartitions(String place, String name, int before, int after) implements Change {
+        @Override
+        public Stage stage() {
+            return Stage.ADD_PARTITIONS;
+        }
+
+        @Override
+        public String text() {
+            return "grow the topic " + name + " from " + before + " to " + after + " partitions";
+        }
+    }
+
+    record AddAcl(String place, String name, Acl acl) implements Change {
+        @Override
+        public Stage stage() {
+            return acl.permissionType() == Acl.DENY ? Stage.ADD_DENIAL : Stage.ADD_GRANT;
+        }
+
+        @Override
+        public String text() {
+            return "add the ACL: " + AclWords.of(acl);
+        }
+    }
+
+    record RemoveAcl(String place, String name, Acl acl) implements Change {
+        @Override
+        public Stage stage() {
+            return acl.permissionType() == Acl.DENY ? Stage.REMOVE_DENIAL : Stage.REMOVE_GRANT;
+        }
+
+        @Override
+        public String text() {
+            return "remove the ACL: " + AclWords.of(acl);
+        }
+    }
+
+    record SetQuotas(String place, String name, List<Edit<Double>> edits) implements Change {
+        /** Writes a limit without an exponent, and a whole one without a fraction. */
+        public static String digits(double limit) {
+            return Double.isFinite(limit)
+                    ? BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString()
+                    : Double.toString(limit);
+        }
+
+        @Override
+        public Stage stage() {
+            return Stage.SET_QUOTAS;
+        }
+
+        @Override
+        public String text() {
+            return "change the quotas of " + name + ": " + Edit.text(edits, SetQuotas::digits);
+        }
+    }
+
+    /** @param isFirst false if the user has a password, which may be the same */
+    record SetPassword(String place, Password password, boolean isFirst) implements Change {
+        @Override
+        public Stage stage() {
+            return Stage.SET_PASSWORD;
+        }
+
+        @Override
+        public String name() {
+            return password.user();
+        }
+
+        @Override
+        public String text() {
+            return "set the password of " + name() + (isFirst ? "" : " again");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.ottla.broker.provision.plan;
+
+import io.ottla.broker.peer.client.ScramCredentials.Password;
+import io.ottla.broker.peer.client.Topics.NewTopic;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.image.ScramMechanism;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The resources that a cluster shall have. Each has its {@code place} for messages, such as {@code shop.yaml, line 3}.
+ * An absent part of a resource is left alone in the cluster, while an empty one is emptied there.
+ */
+public record Declared(List<Topic> topics, List<User> users, List<Group> groups) {
+    public static final Declared NOTHING = new Declared(List.of(), List.of(), List.of());
+
+    public record Topic(
+            String place,
+            String name,
+            OptionalInt partitions,
+            OptionalInt replicas,
+            Optional<Map<String, String>> config) {
+        public NewTopic toCreate() {
+            return new NewTopic(
+                    name,
+                    partitions.orElse(CreateTopics.DEFAULT),
+                    replicas.orElse(CreateTopics.DEFAULT),
+                    TopicKeys.declarable(config.orElse(Map.of())));
+        }
+    }
+
+    /**
+     * @param name the principal without {@link #PRINCIPAL_TYPE}
+     * @param password present only with {@code usesScram}
+     * @param quotas by the protocol's keys
+     */
+    public record User(
+            String place,
+            String name,
+            boolean usesScram,
+            Optional<Password> password,
+            Optional<List<Acl>> acls,
+            Optional<Map<String, Double>> quotas) {
+        public static final String PRINCIPAL_TYPE = "User:";
+
+        /** The only one that the format has. */
+        public static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
+    }
+
+    public record Group(String place, String name, Optional<Map<String, String>> config) {}
+
+    public boolean isEmpty() {
+        return equals(NOTHING);
+    }
+
+    public boolean hasAcls() {
+        return users.stream().anyMatch(user -> user.acls().isPresent());
+    }
+}

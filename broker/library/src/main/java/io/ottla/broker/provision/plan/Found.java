@@ -1,0 +1,50 @@
+package io.ottla.broker.provision.plan;
+
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ClientQuotasImage.Entity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * The state of a cluster, as far as it was asked for.
+ *
+ * @param topicDefaults the values of {@link #GUARDED_KEYS} for a topic without its own; empty if they are unknown
+ * @param groups the own settings of each group
+ * @param scramUsers the users that have a password for {@link Declared.User#MECHANISM}
+ */
+public record Found(
+        Map<String, Topic> topics,
+        Map<String, String> topicDefaults,
+        Map<String, Map<String, String>> groups,
+        List<Acl> acls,
+        Map<Entity, Map<String, Double>> quotas,
+        Set<String> scramUsers) {
+    /** The keys of topics whose change may delete records, and whose defaults differ between clusters. */
+    public static final List<String> GUARDED_KEYS = List.of(
+            TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES, TopicKeys.DELETE_RETENTION_MS, TopicKeys.CLEANUP_POLICY);
+
+    /**
+     * @param replicas the numbers of replicas that its partitions have, once the running moves have ended
+     * @param own the settings of the topic itself
+     * @param inherited the values of the {@link #GUARDED_KEYS} that {@code own} lacks
+     */
+    public record Topic(
+            int partitions, SortedSet<Integer> replicas, Map<String, String> own, Map<String, String> inherited) {
+        /** The settings that a declaration can hold. */
+        public Map<String, String> config() {
+            return TopicKeys.declarable(own);
+        }
+
+        boolean isUnpromotedMirror() {
+            return TopicMirror.of(own).filter(mirror -> !mirror.isPromoted()).isPresent();
+        }
+
+        Optional<String> effective(String key) {
+            return Optional.ofNullable(own.getOrDefault(key, inherited.get(key)));
+        }
+    }
+}

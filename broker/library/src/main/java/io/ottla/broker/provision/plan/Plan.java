@@ -1,0 +1,30 @@
+package io.ottla.broker.provision.plan;
+
+import java.util.List;
+
+/**
+ * The way from a cluster's state to the declared one.
+ *
+ * @param changes in the order in which they must be made
+ * @param errors the declarations that no change can fulfil
+ * @param harms the effects of the changes that need the user's consent
+ * @param notes the differences that are left as they are
+ */
+public record Plan(List<Change> changes, List<Problem> errors, List<Problem> harms, List<String> notes) {
+    /** Makes the inside of each declared resource match. */
+    public static Plan toMatch(Declared declared, Found found) {
+        return new Planner(found, Planner.Reach.MATCH).plan(declared);
+    }
+
+    /** Only adds what is missing. It leaves existing topics as they are, and so has no harms. */
+    public static Plan toAdd(Declared declared, Found found) {
+        return new Planner(found, Planner.Reach.ADD).plan(declared);
+    }
+
+    /** The changes that are known to be needed. An existing password cannot be compared. */
+    public List<Change> differences() {
+        return changes.stream()
+                .filter(change -> !(change instanceof Change.SetPassword set) || set.isFirst())
+                .toList();
+    }
+}

@@ -1,0 +1,176 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.provision.Steps;
+import io.ottla.broker.provision.Survey;
+import io.ottla.broker.provision.UnreadableException;
+import io.ottla.broker.provision.format.ResourceFiles;
+import io.ottla.broker.provision.format.WrongDeclarationException;
+import io.ottla.broker.provision.plan.Change;
+import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.Plan;
+import io.ottla.broker.provision.plan.Problem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla apply}: makes a cluster match the resources in files. */
+final class ApplyProgram extends ClientCommand {
+    private static final String FILE = "--filename";
+    private static final String SECRETS = "--secrets";
+    private static final String DRY_RUN = "--dry-run";
+    private static final String CHECK = "--check";
+    private static final String FORCE = "--force";
+    private static final String WAIT = "--wait";
+    private static final long PAUSE_MS = 1_000;
+
+    private final InputStream in;
+
+    /** The changes that all attempts have made. */
+    private final List<Change> made = new ArrayList<>();
+
+    private record Attempt(Plan plan, List<Problem> problems) {
+        boolean isWorthRepeating() {
+            return !problems.isEmpty() && problems.stream().allMatch(Problem::mayPass);
+        }
+    }
+
+    ApplyProgram(InputStream in, PrintStream out, PrintStream err) {
+        super(out, err);
+        this.in = in;
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec apply = CommandSpec.create();
+        apply.usageMessage()
+                .description(
+                        "Makes topics, users and the settings of groups match those in files.",
+                        "Takes Strimzi's KafkaTopic and KafkaUser. Never deletes a topic or a user.")
+                .footer("%nExit codes: 0 success, 1 refused, failed or different, 2 wrong option or file.");
+        addOptions(apply);
+        apply.addOption(OptionSpec.builder("-f", FILE)
+                .paramLabel("FILE")
+                .description(
+                        "A file with YAML or JSON, a folder of such files, or - for standard input. May be given many times.")
+                .required(true)
+                .type(List.class)
+                .auxiliaryTypes(Path.class)
+                .build());
+        apply.addOption(CommandLineModel.option(SECRETS, "DIR", "A folder with passwords, each in the file NAME/KEY.")
+                .type(Path.class)
+                .build());
+        return apply.addOption(flag(DRY_RUN, "Prints the changes and lets the cluster check them, but makes none."))
+                .addOption(flag(CHECK, "Prints the differences, and exits with 1 if there are any."))
+                .addOption(flag(FORCE, "Also makes changes that may delete records, move keys or end a protection."))
+                .addOption(flag(WAIT, "Tries again until the cluster answers, and has enough brokers."))
+                .addOption(output.jsonOption());
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name).description(description).build();
+    }
+
+    private static boolean isOn(ParseResult parsed, String flag) {
+        return parsed.matchedOptionValue(flag, false);
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException, InterruptedException {
+        List<String> skipped = new ArrayList<>();
+        Declared declared = read(parsed, skipped);
+        skipped.forEach(this::say);
+        if (declared.isEmpty()) {
+            return fail(ExitCode.WRONG_USE, "the files have no KafkaTopic, KafkaUser or KafkaGroup");
+        }
+        Attempt last = isOn(parsed, WAIT) ? attemptPatiently(declared, parsed) : attempt(declared, parsed);
+        ApplyResult result = resultOf(last, parsed);
+        output.text(result.lines());
+        output.json(() -> result.json().putTexts("skipped", skipped));
+        last.problems().forEach(problem -> complain(problem.toString()));
+        output.text(List.of(result.verdict()));
+        return result.isSuccess() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private Declared read(ParseResult parsed, List<String> skipped) {
+        try {
+            ResourceFiles files = new ResourceFiles();
+            for (Path path : parsed.matchedOptionValue(FILE, List.<Path>of())) {
+                switch (path.toString()) {
+                    // An empty variable in a script must not stand for the current folder.
+                    case "" -> throw new SettingsException("-f needs the name of a file or a folder");
+                    case "-" -> files.add("standard input", in);
+                    default -> files.add(path);
+                }
+            }
+            return files.read(
+                    CommandLineModel.value(parsed, SECRETS, Path.class).stream().toList(), skipped::add);
+        } catch (WrongDeclarationException e) {
+            throw new SettingsException(e.getMessage());
+        }
+    }
+
+    private Attempt attemptPatiently(Declared declared, ParseResult parsed) throws IOException, InterruptedException {
+        for (String told = ""; ; Thread.sleep(PAUSE_MS)) {
+            String reason;
+            try {
+                Attempt attempt = attempt(declared, parsed);
+                if (!attempt.isWorthRepeating()) {
+                    return attempt;
+                }
+                reason = attempt.problems().getFirst().toString();
+            } catch (UnreadableException e) {
+                throw e;
+            } catch (IOException e) {
+                reason = e.getMessage();
+            }
+            if (!told.equals(reason)) {
+                say("Waiting: " + reason);
+                told = reason;
+            }
+        }
+    }
+
+    private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {
+        try (CommandClient client = connect(parsed)) {
+            Plan plan = Plan.toMatch(declared, new Survey(client).toMatch(declared));
+            List<Problem> problems = new ArrayList<>(plan.errors());
+            if (isOn(parsed, CHECK)) {
+                return new Attempt(plan, problems);
+            }
+            problems.addAll(Steps.check(client, plan.changes()).values());
+            if (!isOn(parsed, FORCE)) {
+                plan.harms()
+                        .forEach(harm ->
+                                problems.add(new Problem(harm.place(), harm.text() + "; this needs " + FORCE, false)));
+            }
+            if (problems.isEmpty() && !isOn(parsed, DRY_RUN)) {
+                problems.addAll(Steps.make(client, plan.changes(), this::noteMade));
+            }
+            return new Attempt(plan, problems);
+        }
+    }
+
+    /** Prints the change at once, since a later request may get no answer. */
+    private void noteMade(Change change) {
+        made.add(change);
+        say(change.text());
+    }
+
+    private ApplyResult resultOf(Attempt last, ParseResult parsed) {
+        Plan plan = last.plan();
+        if (isOn(parsed, CHECK)) {
+            return new ApplyResult(ApplyResult.Mode.CHECK, plan, plan.differences(), last.problems());
+        }
+        return isOn(parsed, DRY_RUN)
+                ? new ApplyResult(ApplyResult.Mode.DRY_RUN, plan, plan.changes(), last.problems())
+                : new ApplyResult(ApplyResult.Mode.APPLY, plan, made, last.problems());
+    }
+}

@@ -1,0 +1,196 @@
+package io.ottla.broker.cli;
+
+import static io.ottla.broker.provision.Resources.AUTHORIZER;
+import static io.ottla.broker.provision.Resources.SCRAM;
+import static io.ottla.broker.provision.Resources.group;
+import static io.ottla.broker.provision.Resources.mayWrite;
+import static io.ottla.broker.provision.Resources.secret;
+import static io.ottla.broker.provision.Resources.topic;
+import static io.ottla.broker.provision.Resources.user;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.client.Acls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Quotas;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.ClientQuotasImage.Entity;
+import io.ottla.controller.image.ClientQuotasImage.Part;
+import io.ottla.controller.image.ConfigResource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code ottla apply} and {@code ottla export} on a node with ACLs, and with logins at its second listener. */
+@Tag("full")
+@Timeout(120)
+class ApplyProgramTest {
+    private static final String MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule required";
+
+    private static final String SHOP = topic("orders", "partitions: 2, config: {retention.ms: 7.2e+06}")
+            + topic("dlq.orders", "config: {errors.deadletterqueue.group.enable: true}")
+            + group("workers", "ottla.share.order: key, errors.deadletterqueue.topic.name: dlq.orders")
+            + user("shop", SCRAM, mayWrite("name: orders"), "quotas: {producerByteRate: 1e+08}")
+            + secret("hush");
+
+    private final Ottla broker = start();
+    private final DeclaringUser admin = DeclaringUser.at(broker);
+
+    private static Ottla start() {
+        return Ottla.start(Settings.builder()
+                .temporaryData()
+                .set("listeners", "PLAINTEXT://localhost:0,SASL_PLAINTEXT://localhost:0")
+                .set("sasl.enabled.mechanisms", "SCRAM-SHA-512")
+                .set("listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config", MODULE + ";")
+                .set("authorizer.class.name", AUTHORIZER)
+                .set("super.users", "User:ANONYMOUS")
+                .set("log.retention.hours", "1")
+                .build());
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void onlyARealRunChangesAndASecondSetsOnlyPasswords() throws Exception {
+        assertThat(admin.applyWith(0, SHOP, "--dry-run")).contains("create the topic orders with partitions=2");
+        assertThat(admin.applyWith(1, SHOP, "--check")).contains("by 6 changes");
+        assertThat(admin.export()).isEqualTo(new CommandRun(0, "", ""));
+
+        assertThat(admin.applyWith(0, SHOP)).contains("Made 6 changes.").doesNotContain("hush");
+
+        assertThat(admin.applyWith(0, SHOP, "--check")).contains("did not compare 1 password");
+        assertThat(admin.apply(SHOP, "--json").json())
+                .containsEntry("applied", true)
+                .containsEntry(
+                        "changes",
+                        List.of(Map.of(
+                                "action", "set-password", "name", "shop", "text", "set the password of shop again")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            partitions: two                       | 2 | a whole number
+            partitions: 1                         | 1 | cannot shrink
+            partitions: 3                         | 1 | needs --force
+            config: {}                            | 1 | from 7200000 to 3600000
+            config: {retention.ms: -1, color: red} | 1 | color
+            topicName: wide, replicas: 2          | 1 | cannot create the topic wide
+            """)
+    void oneWrongOrHarmfulResourceStopsAll(String spec, int exitCode, String reason) {
+        admin.applyWith(0, SHOP);
+        CommandRun before = admin.export();
+
+        assertThat(admin.applyWith(exitCode, topic("fresh", "") + topic("orders", spec)))
+                .contains("standard input, line 2: ", reason);
+
+        assertThat(admin.export()).isEqualTo(before);
+    }
+
+    @Test
+    void forceEmptiesTheDeclaredPartsAndLeavesTheRest() {
+        admin.applyWith(0, SHOP);
+
+        admin.applyWith(0, topic("orders", "partitions: 3, config: {}") + user("shop", "quotas: {}"), "--force");
+
+        assertThat(admin.export().out())
+                .contains("partitions: 3", "name: dlq.orders", "[Write]", "workers")
+                .doesNotContain("retention.ms", "quotas");
+    }
+
+    @Test
+    void aResetToALongerDynamicDefaultNeedsNoForce() throws IOException {
+        admin.applyWith(0, SHOP);
+        var forEver = List.of(Configs.Edit.SET.of("log.retention.ms", "-1"));
+        admin.ask(brokers -> Configs.change(brokers, ConfigResource.CLUSTER_DEFAULT, forEver, false));
+
+        assertThat(admin.applyWith(0, topic("orders", "config: {}"))).contains("reset retention.ms (was 7200000)");
+    }
+
+    @Test
+    void anExportMakesAnEqualClusterAndNamesWhatItCannotHold() throws IOException {
+        admin.applyWith(0, SHOP);
+        var ofClient = new Entity(List.of(new Part(Part.CLIENT_ID, Optional.of("app"))));
+        var quota = new Quotas.Change(ofClient, Map.of("consumer_byte_rate", 5.0), Set.of());
+        admin.ask(brokers -> Quotas.change(brokers, List.of(quota), false));
+        var ofTeam = new Acl(
+                ResourceKind.TOPIC.code(), "t", Acl.LITERAL, "Group:team", "*", Operation.READ.code(), Acl.ALLOW);
+        admin.ask(brokers -> Acls.create(brokers, List.of(ofTeam)));
+
+        CommandRun export = admin.export();
+
+        assertThat(export.exitCode()).isEqualTo(1);
+        assertThat(export.err()).contains("consumer_byte_rate=5 of the client-id app", "allow Group:team to Read");
+        try (Ottla empty = start()) {
+            assertThat(DeclaringUser.at(empty).applyWith(0, export.out())).contains("Made 5 changes.");
+            assertThat(DeclaringUser.at(empty).export()).isEqualTo(new CommandRun(0, export.out(), ""));
+        }
+    }
+
+    @Test
+    void morePartitionsThanOneRequestTakesAreDivided() {
+        String many = IntStream.range(0, 30)
+                .mapToObj(id -> topic("t" + id, "partitions: 400"))
+                .collect(Collectors.joining());
+
+        assertThat(admin.applyWith(0, many, "--dry-run")).contains("30 changes");
+    }
+
+    @Test
+    void aDeclaredUserWritesWithoutAnErrorWhileItsAclsAreReplaced() throws Exception {
+        admin.applyWith(0, SHOP.replace("hush", "former"));
+        admin.applyWith(0, SHOP);
+        Map<String, Object> login = Map.of(
+                "bootstrap.servers",
+                broker.endpoints().getLast().toString(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                MODULE + " username=shop password=hush;",
+                "linger.ms",
+                0);
+        var order = new ProducerRecord<String, String>("orders", "one");
+        try (var producer = new KafkaProducer<>(login, new StringSerializer(), new StringSerializer());
+                ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            producer.send(order).get();
+            Future<?> replacing = thread.submit(() -> {
+                for (int round = 0; round < 30; round++) {
+                    String topics = round % 2 == 0 ? "name: ord, patternType: prefix" : "name: orders";
+                    assertThat(admin.applyWith(0, user("shop", mayWrite(topics))))
+                            .contains("Made 2 changes.");
+                }
+            });
+            while (!replacing.isDone()) {
+                producer.send(order).get();
+            }
+            replacing.get();
+
+            admin.applyWith(0, user("shop", "authorization: {acls: []}"));
+            assertThatThrownBy(() -> producer.send(order).get()).hasMessageContaining("TopicAuthorizationException");
+        }
+    }
+}
