@@ -11,7 +11,7 @@ from confluent_kafka import KafkaError, KafkaException, Producer
 from confluent_kafka.admin import ConfigResource, NewTopic
 
 from cluster import ClusterTest
-from control_plane import MACHINE, WORK, Json, Refused, run
+from control_plane import MACHINE, ROOT, WORK, Json, Refused, run
 
 # librdkafka drops blanks at the start of a setting.
 PASSWORD = "\"a\" 'b' \\n \\ $HOME $(POD_NAME) ${env:PATH} `id` {{ .x }} %s #;,=\t1\r\nä€\u200b😀\n"
@@ -134,6 +134,29 @@ class Secure(ClusterTest):
 
         self.wait_for("the administrator registers a schema", lambda: register(b"admin:a") == 200)
         self.assertEqual([register(b"admin:wrong"), register(b"alice:b")], [401, 403])
+
+    def test_a_job_makes_the_declared_topics_and_users_and_restarts_no_node(self) -> None:
+        def await_job(verdict: str) -> None:
+            self.wait_for(verdict, lambda: any(verdict in pod.log() for pod in list(self.machine.pods.values()) if pod.has_ended))
+
+        self.release.call("POST", "secrets", {"metadata": {"name": "logins"}, "stringData": {"shop": "hush"}})
+        example = (ROOT / "docs/provisioning.md").read_text().split("```yaml\n")[1].partition("```")[0]
+        declared: Json = {"resources": "\ufeff" + example.replace("\n", "\r\n"), "secrets": ["logins"]}
+        self.install(replicas=1, controllers=1, provisioning=declared)
+        node = self.pod(0)
+        await_job("Made 7 changes.")
+
+        self.roll_out(provisioning=declared | {"topics": [{"name": "prices", "config": {"retention.ms": 864_000_000}}]})
+        await_job("Made 2 changes.")
+
+        # Debian's librdkafka is too old for SCRAM.
+        (node.volumes["run"] / "shop").write_text((node.volumes["run"] / "client.properties").read_text() + """
+            sasl.mechanism=SCRAM-SHA-512
+            sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=shop password=hush;""")
+        seen = node.execute("ottla", "topics", "--list", "--bootstrap-server", self.bootstrap, "--command-config", "/run/ottla/shop")
+        self.assertEqual(seen.split(), ["orders"])
+        self.assertEqual(self.admin("describe_configs", ConfigResource("topic", "prices"))["retention.ms"].value, "864000000")
+        self.assertIs(self.pod(0), node)
 
     def test_growing_and_shrinking_restart_no_node(self) -> None:
         self.install()

@@ -62,6 +62,22 @@ class Values(unittest.TestCase):
             self.assertEqual([each["name"] for each in named], ["tmp", "run", "config", "users", "store"])
         self.assertIs(render(backup=backup, stopped=True)["CronJob/ottla-backup"]["spec"]["suspend"], True)
 
+    def test_declared_topics_get_a_job_and_leave_the_nodes_alone(self) -> None:
+        topic = {"name": "orders", "partitions": 6, "config": {"retention.ms": 604_800_000, "cleanup": {"policy": ["compact", "delete"]}}}
+        plain, declared = render(), render(provisioning={"topics": [topic]})
+        files, job = sorted(declared.keys() - plain.keys())
+        self.assertEqual({name: declared[name] for name in plain}, plain)
+        self.assertEqual(yaml.safe_load(declared[files]["data"]["topics.yaml"])["spec"],
+                         {"partitions": 6, "replicas": None, "config": {"retention.ms": "604800000", "cleanup.policy": "compact,delete"}})
+        self.assertNotIn(job, render(provisioning={"topics": [topic | {"partitions": 7}]}))
+        self.assertNotIn(job, render(provisioning={"topics": [topic]}, image={"tag": "other"}))
+
+    def test_provisioning_refuses_a_secret_and_more_replicas_than_nodes(self) -> None:
+        with self.assertRaisesRegex(Refused, "name it in provisioning.secrets"):
+            render(provisioning={"resources": "apiVersion: v1\nkind: Secret\n"})
+        with self.assertRaisesRegex(Refused, "would wait for 4 nodes"):
+            render(provisioning={"topics": [{"name": "orders", "replicationFactor": 4}]})
+
     def test_monitoring_has_the_alerts_and_the_dashboard_unchanged(self) -> None:
         alerts, dashboard = ROOT / "package/monitoring/alerts.yml", ROOT / "package/monitoring/dashboard.json"
         objects = render("--set-file", f"monitoring.alerts={alerts},monitoring.dashboard={dashboard}",

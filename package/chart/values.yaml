@@ -69,6 +69,17 @@ external:
 schemas:
   enabled: false
 
+# Topics and users that a Job makes by 'ottla apply'; see docs/provisioning.md. None is ever deleted.
+provisioning:
+  # Each is like {name: orders, partitions: 6, replicationFactor: 3, config: {retention.ms: 604800000}}.
+  topics: []
+  # The text of KafkaTopics, KafkaUsers and KafkaGroups: --set-file provisioning.resources=shop.yaml
+  resources: ""
+  # The names of the Secrets with the passwords of these users.
+  secrets: []
+  # true allows changes that may delete records, move keys or end a protection.
+  force: false
+
 monitoring:
   # Makes a PodMonitor for the Prometheus Operator.
   podMonitor: false
