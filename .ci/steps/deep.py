@@ -76,7 +76,7 @@ SEEDS_OF_CLUSTER = 10_000
 # The seeds in one step of a sweep, by the cost of a seed. A simulation without a line gets the smallest number.
 SEEDS_A_STEP = {
     "Schema": 500,
-    **dict.fromkeys(["Mirror", "OrderedQueue", "SelfBalance", "ShareGroup"], 1_250),
+    **dict.fromkeys(["Mirror", "OrderedQueue", "Reversal", "SelfBalance", "ShareGroup"], 1_250),
     "Cluster": 2_000,
     **dict.fromkeys(["Controller", "Tiered"], 2_500),
     **dict.fromkeys(["Broker", "ClassicGroup", "ConsumerGroup", "Group", "Quorum", "Replication"], 5_000),

@@ -32,14 +32,22 @@ final class Backlog implements AutoCloseable {
     Backlog(Path folder) throws ExecutionException, InterruptedException {
         broker = TargetKind.REFERENCE.create(TargetSettings.in(folder).with(ReferenceJvm.STOCK));
         broker.start();
+        createAt(broker);
+        write(broker, RECORDS);
+    }
+
+    static void createAt(Target broker) throws ExecutionException, InterruptedException {
         try (Admin admin = admin(broker)) {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1)))
                     .all()
                     .get();
         }
+    }
+
+    static void write(Target broker, int records) {
         List<byte[]> values = Payload.values(1_000, RECORD_BYTES);
         try (var producer = producer(broker)) {
-            for (int i = 0; i < RECORDS; i++) {
+            for (int i = 0; i < records; i++) {
                 var unused =
                         producer.send(new ProducerRecord<>(TOPIC, i % PARTITIONS, null, values.get(i % values.size())));
             }

@@ -81,7 +81,7 @@ public final class MirrorCosts {
         }
     }
 
-    private static long await(Admin admin, long records) throws InterruptedException {
+    static long await(Admin admin, long records) throws InterruptedException {
         long begunNs = System.nanoTime();
         long found = Backlog.recordsAt(admin);
         for (; found < records; found = Backlog.recordsAt(admin)) {
@@ -109,7 +109,7 @@ public final class MirrorCosts {
         }
     }
 
-    private static Process mirror(Target target, String... words) throws IOException {
+    static Process mirror(Target target, String... words) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString(), "mirror"));
         command.addAll(List.of(words));
@@ -120,7 +120,7 @@ public final class MirrorCosts {
                 .start();
     }
 
-    private static void succeed(Process command) throws InterruptedException {
+    static void succeed(Process command) throws InterruptedException {
         if (command.waitFor() != 0) {
             throw new IllegalStateException("ottla mirror has failed");
         }

@@ -20,10 +20,12 @@ public final class OttlaConfigKeys {
     public static final String OF_MIRRORS = "ottla.mirror.";
     /** Of a topic that is or was a mirror: where its records come from. See {@link TopicMirror}. */
     public static final String MIRROR_SOURCE = OF_MIRRORS + "source";
-    /** Of such a topic: {@code copying}, {@code promoting} or {@code promoted}. */
+    /** Of such a topic: {@code reversing}, {@code copying}, {@code promoting} or {@code promoted}. */
     public static final String MIRROR_STATE = OF_MIRRORS + "state";
     /** Of such a topic, a list: the partitions that are no longer copied, each as {@code partition:reason}. */
     public static final String MIRROR_STOPPED = OF_MIRRORS + "stopped";
+    /** Of a topic that has become a mirror by a reversal: the {@link Fork} of each partition. */
+    public static final String MIRROR_FORKS = OF_MIRRORS + "forks";
 
     private static final String NO_VALIDATION = "none";
 
@@ -52,6 +54,7 @@ public final class OttlaConfigKeys {
             validation(VALUE_VALIDATION),
             key(MIRROR_SOURCE, ConfigType.STRING, "", ConfigRule.ANY),
             key(MIRROR_STATE, ConfigType.STRING, "", ConfigRule.ANY),
+            key(MIRROR_FORKS, ConfigType.STRING, "", ConfigRule.ANY),
             key(MIRROR_STOPPED, ConfigType.LIST, List.of(), ConfigRule.ANY)
         };
     }

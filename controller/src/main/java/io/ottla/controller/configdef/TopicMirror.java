@@ -4,6 +4,7 @@ import io.ottla.storage.remote.Era;
 import io.ottla.wire.io.Uuid;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +16,14 @@ import java.util.regex.Pattern;
  * The keys of a topic whose records are, or were, copied from another cluster. Immutable.
  *
  * <pre>
- *   copying ◄──► promoting ──► promoted
- *      └──────────────────────────▲
+ *   an ordinary or promoted topic ──► reversing ──► copying ◄──► promoting ──► promoted
+ *                                         └────────────┴──────────────────────────▲
  * </pre>
  *
  * @param stopped for each partition that is no longer copied, the reason
+ * @param forks by partition; none unless the topic has passed the state {@code reversing}
  */
-public record TopicMirror(Source source, State state, Map<Integer, String> stopped) {
+public record TopicMirror(Source source, State state, Map<Integer, String> stopped, List<Fork> forks) {
     /** A cluster with mirrors gives out no producer ids below this one. Those of Kafka stay far lower. */
     public static final long PRODUCER_ID_MIN = 1L << 40;
 
@@ -32,6 +34,8 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
 
     /** The steps from a read-only copy to an ordinary topic. */
     public enum State {
+        /** Producers get an error, and nothing is copied yet. The logs stand still, so that their forks can be found. */
+        REVERSING,
         /** Producers get an error. */
         COPYING,
         /** The copying goes on, and producers are told to retry. */
@@ -78,6 +82,14 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
             return Era.startAfter(firstEpoch);
         }
 
+        /**
+         * For a reversed topic: true for an epoch of its own past. The two eras between that past and {@link #firstEpoch} are
+         * those in which the source copied the topic, and was promoted.
+         */
+        public boolean isOfOwnPast(int epoch) {
+            return epoch < Era.startBefore(Era.startBefore(firstEpoch));
+        }
+
         public String text() {
             return name + "," + firstEpoch + "," + createdMs + "," + topicId + "," + clusterId;
         }
@@ -88,24 +100,36 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
         return of(
                 configs.getOrDefault(OttlaConfigKeys.MIRROR_SOURCE, ""),
                 configs.getOrDefault(OttlaConfigKeys.MIRROR_STATE, ""),
-                configs.getOrDefault(OttlaConfigKeys.MIRROR_STOPPED, ""));
+                configs.getOrDefault(OttlaConfigKeys.MIRROR_STOPPED, ""),
+                configs.getOrDefault(OttlaConfigKeys.MIRROR_FORKS, ""));
     }
 
     public static Optional<TopicMirror> of(ConfigValues values) {
         return of(
                 values.text(OttlaConfigKeys.MIRROR_SOURCE),
                 values.text(OttlaConfigKeys.MIRROR_STATE),
-                String.join(",", values.list(OttlaConfigKeys.MIRROR_STOPPED)));
+                String.join(",", values.list(OttlaConfigKeys.MIRROR_STOPPED)),
+                values.text(OttlaConfigKeys.MIRROR_FORKS));
     }
 
-    private static Optional<TopicMirror> of(String source, String state, String stopped) {
+    private static Optional<TopicMirror> of(String source, String state, String stopped, String forks) {
         Map<Integer, String> reasons = new TreeMap<>();
         for (Matcher entry = STOPPED.matcher(stopped); entry.find(); ) {
             reasons.putIfAbsent(Integer.parseInt(entry.group(1)), entry.group(2));
         }
         return Source.parse(source.strip())
                 .flatMap(origin -> State.withId(state.strip())
-                        .map(known -> new TopicMirror(origin, known, Collections.unmodifiableMap(reasons))));
+                        .map(known -> new TopicMirror(
+                                origin, known, Collections.unmodifiableMap(reasons), Fork.parse(forks))));
+    }
+
+    /** Empty for a partition that was created as a mirror, or later. */
+    public Optional<Fork> forkOf(int partition) {
+        return partition < forks.size() ? Optional.of(forks.get(partition)) : Optional.empty();
+    }
+
+    public boolean isReversing() {
+        return state == State.REVERSING;
     }
 
     /** True if the records come from a backup. The source's {@code createdMs} is then the time of the point. */

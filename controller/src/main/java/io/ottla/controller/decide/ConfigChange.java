@@ -79,7 +79,7 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
             return new ConfigChange(List.of(), error);
         }
         if (!resourceIsNew && (hasKeysOfMirrors(resource, before) || hasKeysOfMirrors(resource, after))) {
-            Optional<ApiError> refusal = MirrorChanges.refusal(before, after);
+            Optional<ApiError> refusal = MirrorChanges.refusal(resource.name(), before, after, input.image());
             if (refusal.isPresent()) {
                 return new ConfigChange(List.of(), refusal);
             }

@@ -2,6 +2,7 @@ package io.ottla.controller.decide;
 
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rules for changes to a {@link TopicMirror}, and the records of its promotion. */
+/** The rules for changes to a {@link TopicMirror}, and the records of its reversal and promotion. */
 final class MirrorChanges {
     private MirrorChanges() {}
 
@@ -29,9 +30,14 @@ final class MirrorChanges {
                 : invalid("Only 'ottla mirror start' creates a topic with the keys ottla.mirror.*.");
     }
 
-    static Optional<ApiError> refusal(Map<String, String> before, Map<String, String> after) {
+    static Optional<ApiError> refusal(
+            String name, Map<String, String> before, Map<String, String> after, ClusterImage image) {
         Optional<TopicMirror> was = TopicMirror.of(before);
         Optional<TopicMirror> is = TopicMirror.of(after);
+        var reversal = new ReversalRules(image.topics().topic(name), image);
+        if (reversingTo(is).isPresent() && !reversingTo(is).equals(reversingTo(was))) {
+            return reversal.refusalOfStart(was, is.get());
+        }
         if (was.isEmpty()) {
             return invalid(
                     "An existing topic cannot become a mirror. Delete it, and 'ottla mirror start' copies it anew.");
@@ -49,25 +55,42 @@ final class MirrorChanges {
         }
         return was.get().isPromoted() && !is.get().isPromoted()
                 ? invalid("The topic is promoted, and cannot be a mirror again. Its clients may have written to it.")
-                : Optional.empty();
+                : reversal.refusalOfChange(was.get(), is.get());
+    }
+
+    private static Optional<TopicMirror.Source> reversingTo(Optional<TopicMirror> keys) {
+        return keys.filter(TopicMirror::isReversing).map(TopicMirror::source);
     }
 
     /**
-     * The records that an allowed change needs beside those of its keys. A promotion moves each partition to the next
-     * era, so that its log shows where the copied records end. A record of a change could only add 1 to the epoch.
+     * The records that an allowed change needs beside those of its keys. The end of a reversal and a promotion move each
+     * partition to another era, so that its log shows where the copied records begin and end.
      */
     static List<VersionedRecord> records(
             String name, Map<String, String> before, Map<String, String> after, DecisionInput input) {
-        TopicMirror was = TopicMirror.of(before).orElseThrow();
-        if (was.isPromoted() || !TopicMirror.of(after).orElseThrow().isPromoted()) {
+        Optional<TopicMirror> was = TopicMirror.of(before);
+        Optional<TopicMirror> is = TopicMirror.of(after);
+        if (is.isEmpty() || was.map(TopicMirror::state).equals(is.map(TopicMirror::state))) {
             return List.of();
         }
+        TopicMirror.Source source = is.get().source();
+        return switch (is.get().state()) {
+            // A leader that answers in the new epoch takes no more records.
+            case REVERSING -> newEpochs(name, 0, input);
+            case COPYING -> was.orElseThrow().isReversing() ? newEpochs(name, source.firstEpoch(), input) : List.of();
+            case PROMOTING -> List.of();
+            case PROMOTED -> newEpochs(name, source.promotedEpoch(), input);
+        };
+    }
+
+    /** Replaces the partitions, since a record of a change could only add 1 to the epoch. */
+    private static List<VersionedRecord> newEpochs(String name, int epochMin, DecisionInput input) {
         TopicImage topic = input.image().topics().topic(name);
         List<VersionedRecord> records = new ArrayList<>();
         topic.partitions().forEach((id, partition) -> {
             PartitionRecord moved = partition
                     .toRecord(topic.id(), id, input.version())
-                    .leaderEpoch(Math.max(was.source().promotedEpoch(), partition.leaderEpoch() + 1))
+                    .leaderEpoch(Math.max(epochMin, partition.leaderEpoch() + 1))
                     .partitionEpoch(partition.partitionEpoch() + 1);
             records.add(new VersionedRecord(moved, input.version().partitionRecordVersion()));
         });
@@ -88,7 +111,7 @@ final class MirrorChanges {
                         : "The topic follows no source."));
     }
 
-    private static Optional<ApiError> invalid(String message) {
+    static Optional<ApiError> invalid(String message) {
         return Optional.of(new ApiError(ErrorCode.INVALID_CONFIG, message));
     }
 }

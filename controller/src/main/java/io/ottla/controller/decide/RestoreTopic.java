@@ -20,7 +20,7 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
     public static final long PRODUCER_ID_MAX = Long.MAX_VALUE / 2;
 
     /** The keys of summaries in a bucket have room for nine digits. */
-    private static final int LEADER_EPOCH_MAX = 999_000_000;
+    static final int LEADER_EPOCH_MAX = 999_000_000;
 
     private static final int NO_BROKER = -1;
 

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file in a partition's folder with batches that a follower has cut off its log. It has the format of a segment. Its
+ * A file in a partition's folder with batches that a replica has cut off its log. It has the format of a segment. Its
  * name tells the rest, and means nothing to Kafka:
  *
  * <pre>
@@ -25,14 +25,16 @@ public record CutFile(
         long firstOffset, long cutMs, long endOffset, long highWatermark, int committedEpoch, Reason reason) {
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
     private static final Pattern NAME = Pattern.compile(
-            "00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})-(\\d{1,10})\\.(diverged|repair)");
+            "00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})-(\\d{1,10})\\.(diverged|repair|reversed)");
 
     /** The reason for a cut. */
     public enum Reason {
         /** The leader does not have the records. */
         DIVERGED,
         /** The log is damaged or stale, and the records are copied from the leader again. */
-        REPAIR
+        REPAIR,
+        /** The topic has become a mirror of a cluster that lacks the records, or some of them. */
+        REVERSED
     }
 
     /** Parses a file name. Returns empty for any other file. */
@@ -72,7 +74,8 @@ public record CutFile(
 
     /**
      * True after a week, or sooner if the topic promises that old or deleted records are gone by then. The files of a
-     * repair outlast tombstones, since they may be the last copy of their records until it ends.
+     * repair outlast tombstones, since they may be the last copy of their records until it ends. Those of a reversal
+     * wait for the operator.
      */
     public boolean isExpired(LogConfig config, long logStartOffset, long nowMs) {
         long keptMs = WEEK_MS;
@@ -82,6 +85,6 @@ public record CutFile(
         if (config.cleanup().compacts() && reason != Reason.REPAIR) {
             keptMs = Math.min(keptMs, config.compaction().deleteRetentionMs());
         }
-        return endOffset <= logStartOffset || nowMs - cutMs > keptMs;
+        return reason != Reason.REVERSED && (endOffset <= logStartOffset || nowMs - cutMs > keptMs);
     }
 }

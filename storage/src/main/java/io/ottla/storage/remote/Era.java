@@ -25,6 +25,11 @@ public final class Era {
         return startOf(leaderEpoch) + EPOCHS;
     }
 
+    /** The lowest epoch of the era before that of {@code leaderEpoch}. */
+    public static int startBefore(int leaderEpoch) {
+        return startOf(leaderEpoch) - EPOCHS;
+    }
+
     /** Chooses the first epoch of a restored partition. It is random, since two clusters may restore the same topic. */
     public static int epochAfter(int highestEpoch, RandomGenerator random) {
         return startAfter(highestEpoch) + random.nextInt(EPOCHS / 10);

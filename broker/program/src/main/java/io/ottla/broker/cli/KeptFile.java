@@ -70,6 +70,7 @@ final class KeptFile {
         String why = switch (file.reason()) {
             case DIVERGED -> "since the leader lacked them; " + file.committedOffsets() + " known as committed";
             case REPAIR -> "to be copied from the leader again";
+            case REVERSED -> "when the topic became a mirror; kept until you delete it";
         };
         return "offsets " + file.firstOffset() + " to " + (file.endOffset() - 1) + ", cut off at "
                 + Instant.ofEpochMilli(file.cutMs()) + " " + why;

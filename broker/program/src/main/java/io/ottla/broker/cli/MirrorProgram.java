@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.mirror.MirrorCluster;
+import io.ottla.broker.cli.mirror.MirrorReverse;
 import io.ottla.broker.cli.mirror.MirrorStart;
 import io.ottla.broker.cli.mirror.MirrorStatus;
 import io.ottla.broker.cli.mirror.Promotion;
@@ -9,6 +10,7 @@ import io.ottla.broker.mirror.report.MirrorPlan;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
-/** The commands {@code ottla mirror start}, {@code status} and {@code promote}. */
+/** The commands {@code ottla mirror start}, {@code status}, {@code promote} and {@code reverse}. */
 final class MirrorProgram extends ClientCommand {
     private static final String TOPICS = "--topics";
     private static final String GROUPS = "--groups";
@@ -79,7 +81,8 @@ final class MirrorProgram extends ClientCommand {
                         "status",
                         command("Shows the lag and the faults of each topic.", false)
                                 .addOption(json))
-                .addSubcommand("promote", promote().addOption(json));
+                .addSubcommand("promote", promote().addOption(json))
+                .addSubcommand("reverse", reverse().addOption(json));
     }
 
     @Override
@@ -107,7 +110,16 @@ final class MirrorProgram extends ClientCommand {
     }
 
     private static CommandSpec start() {
-        return command("Checks the source, and lets the brokers copy its topics. Replaces an earlier choice.", true)
+        return choosing("Checks the source, and lets the brokers copy its topics. Replaces an earlier choice.");
+    }
+
+    private static CommandSpec reverse() {
+        return choosing(
+                "Run at the old site after a promotion: makes its topics mirrors of the new site. Keeps the records that both have, and saves the others for 'ottla salvage'.");
+    }
+
+    private static CommandSpec choosing(String description) {
+        return command(description, true)
                 .addOption(pattern(TOPICS, "A regular expression for whole names of topics, such as 'orders.*'.")
                         .required(true)
                         .build())
@@ -207,7 +219,8 @@ final class MirrorProgram extends ClientCommand {
     @Override
     int execute(ParseResult mirror) throws IOException, InterruptedException {
         if (!mirror.hasSubcommand()) {
-            throw new ParameterException(mirror.commandSpec().commandLine(), "begin with start, status or promote");
+            throw new ParameterException(
+                    mirror.commandSpec().commandLine(), "begin with start, status, promote or reverse");
         }
         ParseResult parsed = mirror.subcommand();
         Optional<String> source = Optional.ofNullable(parsed.matchedPositionalValue(0, (String) null))
@@ -217,6 +230,7 @@ final class MirrorProgram extends ClientCommand {
             MirrorCluster cluster = new MirrorCluster(connections, ClientClock.REAL);
             switch (parsed.commandSpec().name()) {
                 case "start" -> start(new MirrorStart(cluster, source.orElseThrow(), say), parsed);
+                case "reverse" -> reverse(new MirrorReverse(cluster, source.orElseThrow(), say), parsed);
                 case "promote" -> {
                     Set<String> accepted = Set.copyOf(parsed.matchedOptionValue(ACCEPT, List.<String>of()));
                     var order = new Promotion.Order(source.orElseThrow(), topics(parsed), accepted);
@@ -245,7 +259,17 @@ final class MirrorProgram extends ClientCommand {
     }
 
     private void start(MirrorStart start, ParseResult parsed) throws IOException, InterruptedException {
-        var choice = new MirrorChoice(
+        MirrorPlan plan = start.run(choice(parsed), parsed.matchedOptionValue(DRY_RUN, false));
+        output.json(plan::toJson);
+    }
+
+    private void reverse(MirrorReverse reverse, ParseResult parsed) throws IOException, InterruptedException {
+        JsonObject result = reverse.run(choice(parsed), parsed.matchedOptionValue(DRY_RUN, false));
+        output.json(() -> result);
+    }
+
+    private static MirrorChoice choice(ParseResult parsed) {
+        return new MirrorChoice(
                 CommandLineModel.value(parsed, TOPICS, String.class),
                 parsed.matchedOptionValue(GROUPS, MirrorChoice.ALL_GROUPS),
                 parsed.matchedOptionValue(ACLS, false),
@@ -253,8 +277,6 @@ final class MirrorProgram extends ClientCommand {
                         .mapToLong(Long::longValue)
                         .findFirst(),
                 Optional.empty());
-        MirrorPlan plan = start.run(choice, parsed.matchedOptionValue(DRY_RUN, false));
-        output.json(plan::toJson);
     }
 
     /** An empty variable in a script must not stand for all topics. */

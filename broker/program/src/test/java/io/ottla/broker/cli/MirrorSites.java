@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,9 +46,21 @@ final class MirrorSites implements AutoCloseable {
         mirror = new Site(settings, Map.of());
     }
 
+    /** Sites of which the first also has the second as its source {@code new}. */
+    static MirrorSites bothWays(Map<String, String> ofSource) {
+        String address = "127.0.0.1:" + FreePorts.pick();
+        Map<String, String> settings = new HashMap<>(ofSource);
+        settings.put("ottla.mirror.new.bootstrap.servers", address);
+        return new MirrorSites(settings, Map.of(), Map.of("listeners", "PLAINTEXT://" + address));
+    }
+
     /** Runs {@code ottla mirror} with these words. */
     CommandRun run(String... words) {
-        Stream<String> address = Stream.of("--bootstrap-server", mirror.broker.bootstrapServers());
+        return runAt(mirror, words);
+    }
+
+    static CommandRun runAt(Site site, String... words) {
+        Stream<String> address = Stream.of("--bootstrap-server", site.broker.bootstrapServers());
         return CommandRun.of(
                 MirrorProgram::new,
                 Stream.of(Stream.of("mirror"), Stream.of(words), address)

@@ -413,8 +413,8 @@ class MirrorTest {
             start old --topics a,b;           2; orders|payments
             start old --topics a*;            2; write '.*' for any text
             start old --topics a --groups b,c; 2; orders|payments
-            stop old;                         2; begin with start, status or promote
-            --json status;                    2; begin with start, status or promote
+            stop old;                         2; begin with start, status, promote or reverse
+            --json status;                    2; begin with start, status, promote or reverse
             promote old --nov;                2; --nov
             promote old new;                  2; 'new'
             start old;                        2; --topics

@@ -135,7 +135,8 @@ final class Link {
                 plan.complete(new Planner(
                                 calls,
                                 environment.own().apply(waiting),
-                                environment.keeping().views().get())
+                                environment.keeping().views().get(),
+                                environment.keeping().nowMs().getAsLong())
                         .plan(wish));
             } catch (RuntimeException e) {
                 plan.complete(MirrorPlan.failed(e.toString()));

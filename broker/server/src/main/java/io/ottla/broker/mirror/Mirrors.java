@@ -95,6 +95,6 @@ public final class Mirrors implements OwnQuestion {
         Link link = links.get(wish.get().source());
         return link == null || !seesAll
                 ? CompletableFuture.completedFuture(List.of())
-                : link.plan(wish.get()).thenApply(plan -> MirrorField.of(plan.toJson()));
+                : link.plan(wish.get()).thenApply(plan -> MirrorField.of(plan.toAnswer()));
     }
 }

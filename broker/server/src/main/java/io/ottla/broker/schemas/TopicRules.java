@@ -76,7 +76,7 @@ public final class TopicRules {
     /** Unlike a flaw, this is normal at a second site. A write waits for a promotion that has begun. */
     static Optional<String> whyReadOnly(ClusterView view) {
         return TopicMirror.of(view.image().configs().ofTopic(SchemaTopic.NAME))
-                .filter(mirror -> mirror.state() == TopicMirror.State.COPYING)
+                .filter(mirror -> mirror.state() == TopicMirror.State.COPYING || mirror.isReversing())
                 .map(mirror -> "it is a mirror. Send them to its source, or run 'ottla mirror promote "
                         + mirror.source().name() + "'");
     }

@@ -137,15 +137,19 @@ public final class PartitionReads {
         return offsets;
     }
 
-    /** Asks a leader where the records of {@code epoch}, and of all earlier epochs, end. Leaves out partitions with an error. */
+    /** Asks a leader where the records of an epoch, and of all earlier epochs, end. Leaves out partitions with an error. */
     public static Map<TopicPartition, Long> endsOfEpoch(
-            BrokerCalls brokers, int leader, Map<TopicPartition, Integer> leaderEpochs, int epoch) throws IOException {
+            BrokerCalls brokers,
+            int leader,
+            Map<TopicPartition, Integer> leaderEpochs,
+            Function<TopicPartition, Integer> epochs)
+            throws IOException {
         var topics = Parts.byTopic(
                 leaderEpochs.keySet(),
                 name -> new OffsetForLeaderEpochRequest.OffsetForLeaderPartition()
                         .partition(name.partition())
                         .currentLeaderEpoch(leaderEpochs.get(name))
-                        .leaderEpoch(epoch),
+                        .leaderEpoch(epochs.apply(name)),
                 (topic, own) -> new OffsetForLeaderEpochRequest.OffsetForLeaderTopic()
                         .topic(topic)
                         .partitions(own));

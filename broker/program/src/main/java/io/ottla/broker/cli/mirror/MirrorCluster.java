@@ -31,6 +31,7 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
             OttlaConfigKeys.MIRROR_SOURCE,
             OttlaConfigKeys.MIRROR_STATE,
             OttlaConfigKeys.MIRROR_STOPPED,
+            OttlaConfigKeys.MIRROR_FORKS,
             OttlaConfigKeys.DELIVERY_DELAY_MS);
 
     /** @param delayMs the time for which the topic hides new records from consumers */

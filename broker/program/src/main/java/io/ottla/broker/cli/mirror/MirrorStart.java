@@ -22,8 +22,22 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
 
     /** @param choice without a cluster id */
     public MirrorPlan run(MirrorChoice choice, boolean isDryRun) throws IOException, InterruptedException {
-        int brokerId = checkBrokers();
-        var wish = new MirrorPlan.Wish(source, choice.topics().orElseThrow(), choice.groups(), choice.acls());
+        MirrorPlan plan = plan(choice, false);
+        tellPromoted(plan);
+        warn(plan.warnings());
+        if (isDryRun) {
+            say.accept("Nothing was changed.");
+            return plan;
+        }
+        store(choice, plan);
+        awaitMirrors(plan);
+        return plan;
+    }
+
+    /** Lets a broker try the source, and tells what it has found. */
+    MirrorPlan plan(MirrorChoice choice, boolean reverses) throws IOException {
+        int brokerId = checkBrokers(reverses);
+        var wish = new MirrorPlan.Wish(source, choice.topics().orElseThrow(), choice.groups(), choice.acls(), reverses);
         MirrorPlan plan = MirrorField.plan(cluster.calls().preferring(brokerId), wish)
                 .orElseThrow(() -> new IOException("the user needs AlterConfigs on the cluster"));
         if (!plan.problems().isEmpty()) {
@@ -31,12 +45,10 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                     "cannot mirror " + source + ", and nothing was changed: " + String.join("; ", plan.problems()));
         }
         describe(plan, wish);
-        tellPromoted(plan);
-        warn(plan.warnings());
-        if (isDryRun) {
-            say.accept("Nothing was changed.");
-            return plan;
-        }
+        return plan;
+    }
+
+    void store(MirrorChoice choice, MirrorPlan plan) throws IOException, InterruptedException {
         var pinned = new MirrorChoice(
                 choice.topics(),
                 choice.groups(),
@@ -44,14 +56,16 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                 choice.bytesPerSecond(),
                 Optional.of(plan.clusterId()));
         cluster.patiently(() -> cluster.configure(pinned.edits(source)));
+    }
+
+    void awaitMirrors(MirrorPlan plan) throws IOException, InterruptedException {
         cluster.patiently(() -> awaitTopics(plan.topics().keySet()));
         say.accept(
                 "The brokers copy now, and add new topics that match. 'ottla mirror status' shows the lag, and what stays behind.");
-        return plan;
     }
 
     /** Returns any broker. One that knew no mirrors would let clients write, and one without the source would copy nothing. */
-    private int checkBrokers() throws IOException {
+    private int checkBrokers(boolean reverses) throws IOException {
         var registered = MirrorCluster.check("describe the cluster", Nodes.registered(cluster.calls(), false))
                 .brokers();
         Survey survey = cluster.survey();
@@ -69,6 +83,10 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                         + (others.isEmpty()
                                 ? " with a release that has mirrors. The user needs Describe on the cluster"
                                 : ""));
+            }
+            if (reverses && !MirrorField.canReverse(cluster.calls().preferring(broker.brokerId()))) {
+                throw new IOException(
+                        "broker " + broker.brokerId() + " has a release that cannot reverse; upgrade all nodes first");
             }
         }
         return registered.getFirst().brokerId();
@@ -93,7 +111,7 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
         }
     }
 
-    private void warn(List<String> warnings) {
+    void warn(List<String> warnings) {
         warnings.stream().limit(WARNINGS_MAX).forEach(warning -> say.accept("Warning: " + warning));
         if (warnings.size() > WARNINGS_MAX) {
             say.accept(

@@ -137,6 +137,9 @@ public final class MirrorStatus {
         if (topic.mirror().isPromoted()) {
             return leftRecords == 0 ? "" : "the source has " + Words.some(leftRecords, "more record");
         }
+        if (topic.mirror().isReversing()) {
+            return "it is read-only, and its logs are compared with the source's";
+        }
         List<PartitionReport> reports = reportsOf(topic);
         List<PartitionReport> troubled = reports.stream()
                 .filter(one -> one.trouble().isPresent())

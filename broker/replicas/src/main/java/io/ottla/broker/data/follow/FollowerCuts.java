@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Shortens the logs of followers. Records that may be committed are first saved by another thread. A partition must get
+ * Shortens the logs of replicas that do not lead. Records that may be committed are first saved by another thread. A partition must get
  * no records until its cut has ended and its recovery point is stored, even if it has another leader by then. Owned by
  * a shard.
  */
@@ -62,7 +62,9 @@ final class FollowerCuts {
                 : Optional.empty();
         if (task.isEmpty()) {
             then.ended(LOG_FAILED);
-        } else if (partition.leadership().inSync() && task.get().offset() >= log.highWatermark()) {
+        } else if (reason != CutFile.Reason.REVERSED
+                && partition.leadership().inSync()
+                && task.get().offset() >= log.highWatermark()) {
             // The leader was elected from the same in-sync replicas, so it has all committed records. Producers wait
             // for this follower.
             change(partition, turn, () -> log.truncateTo(task.get().offset(), turn.nowMs()), then);

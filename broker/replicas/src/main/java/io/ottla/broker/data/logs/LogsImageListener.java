@@ -256,7 +256,7 @@ public final class LogsImageListener {
      * Passes the newest leadership and settings to a partition, even if an older image is being applied. The shard
      * looks them up when it handles the message. So a partition never returns to an older leadership.
      */
-    private void lead(TopicPartition name, Uuid topicId) {
+    void lead(TopicPartition name, Uuid topicId) {
         PartitionTable table = partitions.tableOf(name);
         table.shard().sendEvenIfFull(turn -> {
             ClusterView newest = views.current();

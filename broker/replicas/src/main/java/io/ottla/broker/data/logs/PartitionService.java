@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.cleaner.CleanerSettings;
 import io.ottla.broker.data.cleaner.LogCleaner;
+import io.ottla.broker.data.follow.ReversalCuts;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.DiskWork;
@@ -47,6 +48,7 @@ public final class PartitionService {
     private final LogsImageListener imageListener;
     private final List<Housekeeping> housekeepings = new ArrayList<>();
     private final List<ShardMoves> shardMoves = new ArrayList<>();
+    private final List<ReversalCuts> reversals = new ArrayList<>();
     private final SpaceHistory spaces = new SpaceHistory();
 
     /** Completes when the start has opened all logs, or has failed. */
@@ -182,7 +184,10 @@ public final class PartitionService {
                     this::checkpoint,
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
+            var cuts = new ReversalCuts(partitions.tableOf(shard), this::storeRecoveryPoint, imageListener::lead);
+            reversals.add(cuts);
             shard.send(turn -> {
+                cuts.start(turn);
                 housekeeping.start(turn);
                 if (shard.index() == 0) {
                     spaces.keep(turn, logs.dirs(), keeper);
@@ -227,6 +232,7 @@ public final class PartitionService {
     CompletableFuture<Void> stopFlushing() {
         return onEachShard((table, housekeeping, turn, done) -> {
             housekeeping.stop();
+            reversals.get(table.shard().index()).stop();
             cleaner.stop(table.shard());
             shardMoves.get(table.shard().index()).stop();
             table.lifecycle().stopFlushing(turn);

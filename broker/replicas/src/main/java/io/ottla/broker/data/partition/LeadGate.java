@@ -2,7 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.storage.log.partition.PartitionLog;
 
-/** Keeps a broker from leading a partition whose log is not ready for it. Called on the partition's shard. */
+/** Keeps a broker from leading or following a partition whose log is not ready for it. Called on the partition's shard. */
 @FunctionalInterface
 public interface LeadGate {
     /**

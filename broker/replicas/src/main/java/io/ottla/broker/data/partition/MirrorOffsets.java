@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.epoch.EpochEndOffset;
 
@@ -21,13 +22,21 @@ public final class MirrorOffsets {
     /**
      * The end of a leader epoch, which a client may know from the source. The log has none of those epochs, and would
      * send the client back to its start. Before the promotion, any offset of the source is still to come. After it, a
-     * client that has read records which were never copied goes back to the end of the copied ones.
+     * client that has read records which were never copied goes back to the end of the copied ones. One that has read
+     * records which a reversal has cut off goes back to the fork.
      */
     public static EpochEndOffset endOfEpoch(Partition partition, int epoch) {
         TopicMirror mirror = partition.settings().mirror().orElseThrow();
-        if (epoch < 0 || epoch >= mirror.source().firstEpoch()) {
+        if (epoch < 0
+                || (mirror.isReversing() && mirror.source().isOfOwnPast(epoch))
+                || epoch >= mirror.source().firstEpoch()) {
             return partition.log().endOffsetForEpoch(epoch);
         }
-        return new EpochEndOffset(epoch, mirror.isPromoted() ? copiedEnd(partition) : Long.MAX_VALUE);
+        long end = mirror.isPromoted() ? copiedEnd(partition) : Long.MAX_VALUE;
+        long forkOffset = mirror.forkOf(partition.name().partition())
+                .filter(fork -> mirror.source().isOfOwnPast(epoch))
+                .map(Fork::offset)
+                .orElse(end);
+        return new EpochEndOffset(epoch, Math.min(end, forkOffset));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
  * these methods. They need the {@link ShardTurn}, which only the thread that works for the shard may use.
  */
 public interface PartitionLifecycle {
-    /** Lets each leadership pass {@code gate}. Called before any partition is opened. */
+    /** Lets each leadership pass {@code gate}, after the earlier gates. Called before any partition is opened. */
     void leadThrough(LeadGate gate);
 
     /** Adds a partition whose log has been opened, and serves the requests that wait for it. */

@@ -6,6 +6,8 @@ import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +21,7 @@ final class TableLifecycle implements PartitionLifecycle {
     private final PartitionTable table;
     private final Map<TopicPartition, Hosted> hosted;
     private final PartitionKnowledge knowledge;
-    private Optional<LeadGate> gate = Optional.empty();
+    private final List<LeadGate> gates = new ArrayList<>();
 
     /** @param hosted the table's own map, which this class changes */
     TableLifecycle(PartitionTable table, Map<TopicPartition, Hosted> hosted, PartitionKnowledge knowledge) {
@@ -29,12 +31,16 @@ final class TableLifecycle implements PartitionLifecycle {
     }
 
     @Override
-    public void leadThrough(LeadGate only) {
-        gate = Optional.of(only);
+    public void leadThrough(LeadGate gate) {
+        gates.add(gate);
     }
 
     private Leadership admit(PartitionLog log, TopicSettings settings, Leadership decided) {
-        return gate.isPresent() ? gate.get().admit(log, settings, decided) : decided;
+        Leadership admitted = decided;
+        for (LeadGate gate : gates) {
+            admitted = gate.admit(log, settings, admitted);
+        }
+        return admitted;
     }
 
     @Override

@@ -81,6 +81,7 @@ public final class ShardCopier implements PartitionWatcher {
                 .mirror()
                 .filter(found -> partition.leadership().leads()
                         && !found.isPromoted()
+                        && !found.isReversing()
                         && found.source().name().equals(sourceName));
         Copy before = copies.get(partition.name());
         if (before != null && mirror.isPresent() && before.fits(partition, mirror.get())) {

@@ -73,13 +73,15 @@ public final class Keeper {
             Map<String, String> users) {}
 
     /** The user's orders in one image of the settings. */
-    private record Orders(ConfigsImage configs, MirrorChoice choice, Set<String> mirrors, boolean isPromoting) {
+    private record Orders(
+            ConfigsImage configs, MirrorChoice choice, Set<String> mirrors, long reversals, boolean isPromoting) {
         static Orders of(String name, ClusterView view) {
             Map<String, TopicMirror> mirrors = Round.mirrorsOf(name, view);
             return new Orders(
                     view.image().configs(),
                     MirrorChoice.of(name, view.image().configs().ofCluster()),
                     mirrors.keySet(),
+                    mirrors.values().stream().filter(TopicMirror::isReversing).count(),
                     mirrors.values().stream().anyMatch(mirror -> mirror.state() == TopicMirror.State.PROMOTING));
         }
     }
@@ -170,6 +172,7 @@ public final class Keeper {
             if (before == null
                     || !before.choice().equals(orders.choice())
                     || !before.mirrors().equals(orders.mirrors())
+                    || before.reversals() != orders.reversals()
                     || before.isPromoting() != orders.isPromoting()) {
                 hurry(nowMs);
             }
@@ -193,6 +196,7 @@ public final class Keeper {
             Round round = new Round(name, view, own, source, source.describe(clusterId, false));
             TopicCopies topics = new TopicCopies(
                     round, environment.random(), environment.nowMs().getAsLong());
+            new Reversals(round, environment.nowMs().getAsLong()).finish();
             topics.addMissing();
             SourceGroups groups = SourceGroups.read(round);
             offsets.copy(round, groups.all(), begunMs);

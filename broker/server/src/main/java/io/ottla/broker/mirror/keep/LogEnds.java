@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
 
 /** Asks the leaders of both clusters where the partitions of the mirrors end. */
 record LogEnds(Round round) {
-    /** A leader answers for any epoch of the source with the end of the copied records. */
-    private static final int EPOCH_OF_SOURCE = 0;
 
     /**
      * Returns the end of the copied records in each partition whose source still has them, as far as the leaders know.
@@ -71,8 +69,13 @@ record LogEnds(Round round) {
         Map<TopicPartition, Long> ends = latest(round.own, ownLeaders(false));
         ends.putAll(askAll(
                 ownLeaders(true),
-                (leader, epochs) -> PartitionReads.endsOfEpoch(round.own, leader, epochs, EPOCH_OF_SOURCE)));
+                (leader, epochs) -> PartitionReads.endsOfEpoch(round.own, leader, epochs, this::lastEpochOfSource)));
         return ends;
+    }
+
+    /** A leader answers for this epoch with the end of the copied records. */
+    private int lastEpochOfSource(TopicPartition name) {
+        return round.mirrors.get(name.topic()).source().firstEpoch() - 1;
     }
 
     private Map<Integer, Map<TopicPartition, Integer>> ownLeaders(boolean ofPromoted) {

@@ -25,7 +25,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Tries a source with a user's choice, before anything is stored: the login, the rights, and the names of the topics. */
-public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
+public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, long nowMs) {
     /** A first copy, or a pause for repairs, may well take half an hour. */
     private static final long DELETE_RETENTION_MIN_MS = 3_600_000;
 
@@ -47,13 +47,16 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
                         topics.put(topic.name(), (long) topic.partitions().size());
                         check(topic, round);
                     });
-            checkNames(round, wish.topics(), topics.keySet());
+            List<MirrorPlan.Reversal> reversals =
+                    wish.reverses() ? new ReversalPlanner(round, nowMs).plan(topics.keySet()) : List.of();
+            checkNames(round, wish, topics.keySet());
             return new MirrorPlan(
                     metadata.clusterId(),
                     topics,
                     wish.acls() ? users(topics.keySet()) : List.of(),
                     round.problems(),
-                    round.problems().isEmpty() ? warnings(round, choice, topics.keySet()) : List.of());
+                    round.problems().isEmpty() ? warnings(round, choice, topics.keySet()) : List.of(),
+                    reversals);
         } catch (IOException | PatternSyntaxException e) {
             return MirrorPlan.failed(e.getMessage());
         }
@@ -82,15 +85,17 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
         }
     }
 
-    private static void checkNames(Round round, String pattern, Set<String> topics) {
+    private static void checkNames(Round round, MirrorPlan.Wish wish, Set<String> topics) {
         List<String> taken = topics.stream()
                 .filter(name -> round.topic(name) != null && !round.mirrors.containsKey(name))
+                .filter(name -> !wish.reverses() || round.view.settingsOf(name).isReadOnly())
                 .limit(CLASHES_MAX)
                 .toList();
         if (!taken.isEmpty()) {
-            String narrower = "(?!(" + String.join("|", taken).replace(".", "[.]") + ")$)(" + pattern + ")";
+            String narrower = "(?!(" + String.join("|", taken).replace(".", "[.]") + ")$)(" + wish.topics() + ")";
             round.problem(taken.stream().map(TopicCopies::describeClash).collect(Collectors.joining("; "))
-                    + ". Delete such a topic here, unless its records are needed. Or leave it out by: --topics "
+                    + ". If the source was promoted in its place, use 'ottla mirror reverse'."
+                    + " Delete such a topic here, unless its records are needed. Or leave it out by: --topics "
                     + ShellWord.of(narrower));
         }
     }

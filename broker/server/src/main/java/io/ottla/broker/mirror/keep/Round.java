@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.remote.Era;
 import io.ottla.wire.message.MetadataResponse;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -88,8 +89,18 @@ final class Round {
         return atSource.containsKey(name);
     }
 
-    /** The topic that a mirror was copied from; empty if the source lacks it, or has another one of its name. */
+    /** Like {@link #counterpartOf}. Also empty during a reversal here, and once the source has been reversed to copy this topic. */
     Optional<MetadataResponse.MetadataResponseTopic> originOf(String name) {
+        TopicMirror mirror = mirrors.get(name);
+        return counterpartOf(name)
+                .filter(topic -> !mirror.isReversing()
+                        && !(mirror.isPromoted()
+                                && topic.partitions().getFirst().leaderEpoch()
+                                        >= Era.startAfter(mirror.source().promotedEpoch())));
+    }
+
+    /** The topic that a mirror's keys name; empty if the source lacks it, or has another one of its name. */
+    Optional<MetadataResponse.MetadataResponseTopic> counterpartOf(String name) {
         TopicMirror mirror = mirrors.get(name);
         return Optional.ofNullable(atSource.get(name))
                 .filter(topic -> mirror != null

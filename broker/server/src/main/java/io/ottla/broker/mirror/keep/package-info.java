@@ -5,5 +5,7 @@
  *
  * <p>Some rounds also take stock. Each step adds what it could not copy to the round's {@code Findings}. {@code LeftTopics},
  * {@code LeftAccess} and {@code HiddenNames} look for what no step has tried to copy.
+ *
+ * <p>{@code Reversals} makes mirrors of topics that the source once copied from here, by {@code ForkSearch} and {@code GroupRewind}.
  */
 package io.ottla.broker.mirror.keep;

@@ -52,13 +52,21 @@ public final class MirrorField {
                 .orElse(List.of());
     }
 
+    /** False for a broker of release 1.0.0, which would neither hold a topic still nor cut it. */
+    public static boolean canReverse(BrokerCalls broker) throws IOException {
+        return read(Nodes.ownFields(broker, of(new JsonObject())))
+                .filter(json -> json.has("canReverse"))
+                .isPresent();
+    }
+
     /** Lets one broker try a source. Empty if the user may not change the cluster's settings. */
     public static Optional<MirrorPlan> plan(BrokerCalls broker, MirrorPlan.Wish wish) throws IOException {
         JsonObject question = new JsonObject()
                 .put("source", wish.source())
                 .put("topics", wish.topics())
                 .put("groups", wish.groups())
-                .put("acls", wish.acls());
+                .put("acls", wish.acls())
+                .put("reverses", wish.reverses());
         return read(Nodes.ownFields(broker, of(question))).map(MirrorPlan::of);
     }
 
@@ -75,7 +83,8 @@ public final class MirrorField {
                         (String) json.get("source"),
                         (String) json.get("topics"),
                         json.get("groups") instanceof String groups ? groups : ".*",
-                        Boolean.TRUE.equals(json.get("acls"))));
+                        Boolean.TRUE.equals(json.get("acls")),
+                        Boolean.TRUE.equals(json.get("reverses"))));
     }
 
     public static Extras extrasIn(List<RawTaggedField> ofRequest) {
@@ -88,7 +97,7 @@ public final class MirrorField {
     }
 
     public static List<RawTaggedField> of(List<SourceReport> reports) {
-        return of(new JsonObject().put("sources", reports, SourceReport::toJson));
+        return of(new JsonObject().put("sources", reports, SourceReport::toJson).put("canReverse", true));
     }
 
     public static List<RawTaggedField> of(JsonObject json) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.report;
 
+import io.ottla.controller.configdef.Fork;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import java.util.List;
@@ -13,14 +14,34 @@ import java.util.TreeMap;
  * @param users the principals in the ACLs that would be copied
  * @param problems a sentence for each reason not to start
  * @param warnings sentences on the trouble that can be foreseen, each with its advice
+ * @param reversals the topics of this cluster that would become mirrors
  */
 public record MirrorPlan(
-        String clusterId, Map<String, Long> topics, List<String> users, List<String> problems, List<String> warnings) {
+        String clusterId,
+        Map<String, Long> topics,
+        List<String> users,
+        List<String> problems,
+        List<String> warnings,
+        List<Reversal> reversals) {
     /** The question to which a plan is the answer. */
-    public record Wish(String source, String topics, String groups, boolean acls) {}
+    public record Wish(String source, String topics, String groups, boolean acls, boolean reverses) {}
+
+    /**
+     * @param source the topic's new key {@code ottla.mirror.source}
+     * @param forks an estimate
+     */
+    public record Reversal(String topic, String source, List<Fork> forks) {
+        private JsonObject toJson() {
+            return new JsonObject().put("topic", topic).put("source", source).put("forks", Fork.textOf(forks));
+        }
+
+        private static Reversal of(JsonFields json) {
+            return new Reversal(json.text("topic"), json.text("source"), Fork.parse(json.text("forks")));
+        }
+    }
 
     public static MirrorPlan failed(String problem) {
-        return new MirrorPlan("", Map.of(), List.of(), List.of(problem), List.of());
+        return new MirrorPlan("", Map.of(), List.of(), List.of(problem), List.of(), List.of());
     }
 
     public JsonObject toJson() {
@@ -34,6 +55,11 @@ public record MirrorPlan(
                 .putTexts("warnings", warnings);
     }
 
+    /** The form in which a broker sends the plan. */
+    public JsonObject toAnswer() {
+        return toJson().put("reversals", reversals, Reversal::toJson);
+    }
+
     static MirrorPlan of(JsonFields json) {
         Map<String, Long> topics = new TreeMap<>();
         json.object("topics").values().forEach((topic, count) -> topics.put((String) topic, (Long) count));
@@ -42,6 +68,7 @@ public record MirrorPlan(
                 topics,
                 MirrorField.texts(json, "users"),
                 MirrorField.texts(json, "problems"),
-                json.has("warnings") ? MirrorField.texts(json, "warnings") : List.of());
+                json.has("warnings") ? MirrorField.texts(json, "warnings") : List.of(),
+                json.has("reversals") ? MirrorField.objects(json, "reversals", Reversal::of) : List.of());
     }
 }

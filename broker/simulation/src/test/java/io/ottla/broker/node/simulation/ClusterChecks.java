@@ -53,6 +53,10 @@ final class ClusterChecks {
                         .contains(id.topic())) {
             return;
         }
+        // These are checks of replication.
+        if (cluster.plan().nodes() == 1) {
+            return;
+        }
         if (!committed.containsKey(id)) {
             committed.put(id, new CommittedRecords(id, cluster));
             cluster.clients().begin(committed.get(id));

@@ -40,6 +40,7 @@ final class ClusterClients {
     private boolean writing = true;
     private int addresses;
     private boolean hasKeys;
+    private boolean needsKeys;
     private int quietOneIn = 1;
     private int paddingBytes;
 
@@ -81,7 +82,9 @@ final class ClusterClients {
         for (int index = 0; index < values.length; index++) {
             int key = (sequence + index) % quietOneIn == 0 ? (sequence + index) / quietOneIn % KEYS : KEYS;
             batch.append(
-                    timestampMs, hasKeys && key > 0 ? Records.bytes("key " + key) : null, Records.bytes(values[index]));
+                    timestampMs,
+                    needsKeys || (hasKeys && key > 0) ? Records.bytes("key " + key) : null,
+                    Records.bytes(values[index]));
         }
         return batch;
     }
@@ -104,7 +107,7 @@ final class ClusterClients {
         }
     }
 
-    private boolean isReadOnly(PartitionId id) {
+    boolean isReadOnly(PartitionId id) {
         return TopicMirror.of(cluster.metadata().image().configs().ofTopic(id.topic()))
                 .filter(mirror -> !mirror.isPromoted())
                 .isPresent();
@@ -135,6 +138,18 @@ final class ClusterClients {
 
     void writeKeys(PartitionId partition) {
         writers.add(new KeyedWriter(cluster, partition));
+    }
+
+    /** Writes transactions whose records all have keys, so that their topic may be compacted. */
+    void writeKeyedTransactions(PartitionId states, List<PartitionId> written) {
+        needsKeys = true;
+        writers.add(new TransactionalWriter(cluster, "keyed", states, written, transactions));
+    }
+
+    /** Ends all writers for good, even within a transaction. Others may follow. */
+    void endWriters() {
+        writers.forEach(SimulatedClient::end);
+        writers.clear();
     }
 
     boolean areKeysEqual() {

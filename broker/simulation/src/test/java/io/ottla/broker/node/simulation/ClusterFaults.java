@@ -96,7 +96,9 @@ final class ClusterFaults {
 
     private void addFaultsOfTheCluster(Severity severity) {
         add(1, () -> network.cut(cluster.anyOf(addressesOfNodes()), cluster.anyOf(addressesOfNodes())));
-        add(2, new LinkFaults(cluster)::strike);
+        if (cluster.plan().nodes() > 1) {
+            add(2, new LinkFaults(cluster)::strike);
+        }
         onNode(1, "isolation", node -> isolate(random.nextBoolean() ? List.of(node.id) : List.of(node.id, -node.id)));
         // The controller goes on deciding until it notices.
         add(2, () -> cluster.operator().activeController().ifPresent(node -> isolate(List.of(-node.id))));

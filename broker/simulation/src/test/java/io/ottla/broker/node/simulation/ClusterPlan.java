@@ -88,12 +88,12 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         return !has(Trait.NO_ELR) && !has(Trait.KAFKA_PEER);
     }
 
-    boolean hasMirrors() {
-        return more.apply(1).contains(OttlaConfigKeys.OF_MIRRORS);
+    private boolean isSecondSite() {
+        return more.apply(1).contains(OttlaConfigKeys.OF_MIRRORS + SimulatedSites.NAME);
     }
 
     private String clusterId() {
-        return hasMirrors() ? new Uuid(8, 8).toString() : CLUSTER_ID;
+        return isSecondSite() ? new Uuid(8, 8).toString() : CLUSTER_ID;
     }
 
     boolean passesForKafka(int id) {
@@ -164,8 +164,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         return new Endpoint(HOST + id, QUORUM_PORT);
     }
 
-    private static String voters(IntFunction<String> text) {
-        return IntStream.rangeClosed(1, VOTERS).mapToObj(text).collect(Collectors.joining(","));
+    private String voters(IntFunction<String> text) {
+        return IntStream.rangeClosed(1, Math.min(nodes, VOTERS)).mapToObj(text).collect(Collectors.joining(","));
     }
 
     void format(int id, Disk disk, RandomGenerator random, long nowMs) {

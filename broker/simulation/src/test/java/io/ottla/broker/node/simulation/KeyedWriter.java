@@ -115,10 +115,13 @@ final class KeyedWriter extends SimulatedClient {
     static Map<String, Long> values(Stream<RecordBatch> batches, long fromOffset) {
         Map<String, Long> values = new TreeMap<>();
         batches.filter(batch -> batch.baseOffset() >= fromOffset && batch.recordCount() > 0 && !batch.isTransactional())
-                .forEach(batch -> values.compute(
-                        keyOf(batch),
-                        (key, before) -> ofRecord(batch, only -> only.value() == null) ? null : batch.baseOffset()));
+                .forEach(batch ->
+                        values.compute(keyOf(batch), (key, before) -> isTombstone(batch) ? null : batch.baseOffset()));
         return values;
+    }
+
+    static boolean isTombstone(RecordBatch batch) {
+        return ofRecord(batch, only -> only.value() == null);
     }
 
     static String keyOf(RecordBatch batch) {

@@ -67,7 +67,7 @@ record Operator(SimulatedCluster cluster) {
             int first = cluster.random().nextInt(nodes);
             assignments.add(new CreateTopics.Assignment(
                     i,
-                    IntStream.range(first, first + REPLICAS)
+                    IntStream.range(first, first + Math.min(nodes, REPLICAS))
                             .mapToObj(k -> 1 + k % nodes)
                             .toList()));
         }

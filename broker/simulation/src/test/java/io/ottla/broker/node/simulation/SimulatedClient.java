@@ -161,7 +161,9 @@ abstract class SimulatedClient {
 
     /** Pauses the client after an expected error. Any other error fails the test. */
     final void failed(ErrorCode error) {
-        if (!PASSING.contains(error)) {
+        boolean isReversed =
+                error == ErrorCode.POLICY_VIOLATION && cluster.clients().isReadOnly(target());
+        if (!PASSING.contains(error) && !isReversed) {
             throw new AssertionError(getClass().getSimpleName() + " at " + target() + " got " + error);
         }
         rest();

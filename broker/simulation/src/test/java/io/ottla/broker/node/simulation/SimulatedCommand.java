@@ -71,6 +71,10 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
         return code.isOver();
     }
 
+    boolean hasSucceeded() {
+        return isOver() && failure.isEmpty();
+    }
+
     void kill() {
         code.kill();
     }

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 
 /** A simulated cluster with clients, and a second one that mirrors all its topics. Faults strike both. */
 final class SimulatedSites implements AutoCloseable {
-    private static final String NAME = "old";
+    static final String NAME = "old";
     private static final int PATIENCE_MS = 120_000;
     private static final int FIRST_ADDRESS = 50;
 

@@ -1,0 +1,152 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.LeadGate;
+import io.ottla.broker.data.partition.Leadership;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.configdef.Fork;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.wire.io.Uuid;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Cuts each replica of a reversed topic at its {@link Fork}, and keeps the records in files. Until then, the replica
+ * neither leads nor follows. The topic's keys and the log alone tell that a cut is due, so it also happens after a kill or
+ * an absence. Owned by a shard.
+ */
+public final class ReversalCuts implements LeadGate, PartitionWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(ReversalCuts.class);
+    private static final int RETRY_MS = 500;
+
+    private final PartitionTable table;
+    private final RecoveryPoints points;
+    private final BiConsumer<TopicPartition, Uuid> leadAgain;
+    /** For each log, the first epoch of the last reversal that it was checked for. */
+    private final Map<TopicPartition, Integer> checkedEpochs = new HashMap<>();
+
+    private final Map<TopicPartition, Cut> due = new HashMap<>();
+    private boolean isStopped;
+
+    /** @param leadAgain passes the newest leadership to a partition, given its topic's id */
+    public ReversalCuts(PartitionTable table, RecoveryPoints points, BiConsumer<TopicPartition, Uuid> leadAgain) {
+        this.table = table;
+        this.points = points;
+        this.leadAgain = leadAgain;
+    }
+
+    /** Call this before the first log opens. */
+    public void start(ShardTurn turn) {
+        table.lifecycle().leadThrough(this);
+        table.watch(this, turn);
+    }
+
+    /** Begins no more cuts, so that the logs can be closed. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    @Override
+    public Leadership admit(PartitionLog log, TopicSettings settings, Leadership decided) {
+        if (settings.mirror().isPresent() && !due.containsKey(log.partition())) {
+            check(log, settings.mirror().get());
+        }
+        return due.containsKey(log.partition()) ? decided.postponed() : decided;
+    }
+
+    private void check(PartitionLog log, TopicMirror mirror) {
+        Optional<Fork> fork = mirror.forkOf(log.partition().partition());
+        int firstEpoch = mirror.source().firstEpoch();
+        if (fork.isEmpty() || Objects.equals(checkedEpochs.put(log.partition(), firstEpoch), firstEpoch)) {
+            return;
+        }
+        // No batch confirms the epoch of an empty log. So it goes back only while the source can fill it again.
+        boolean isEmpty = log.logStartOffset() == log.stagedEndOffset();
+        boolean isOld = log.epochs().latest().orElse(-1) < firstEpoch && !(isEmpty && mirror.isPromoted());
+        if (isOld && log.stagedEndOffset() > fork.get().cutOffset()) {
+            due.put(log.partition(), new Cut(fork.get().cutOffset()));
+        }
+    }
+
+    @Override
+    public boolean watches(String topic) {
+        return true;
+    }
+
+    @Override
+    public void led(Partition partition, ShardTurn turn) {
+        Cut cut = due.get(partition.name());
+        if (cut != null && !cut.hasBegun) {
+            cut.hasBegun = true;
+            // A failure would take the log offline, while the other watchers have yet to hear of it.
+            turn.atEndOfBurst(later -> cut.attempt(partition, later));
+        }
+    }
+
+    @Override
+    public void gone(TopicPartition name) {
+        checkedEpochs.remove(name);
+        due.remove(name);
+    }
+
+    /** The cut of one log, which is tried until it succeeds. */
+    private final class Cut {
+        private final FollowerCuts cuts = new FollowerCuts(table, points, new KeptRecords(table));
+        private final long offset;
+        private boolean hasBegun;
+        private boolean hasWarned;
+
+        Cut(long offset) {
+            this.offset = offset;
+        }
+
+        void attempt(Partition partition, ShardTurn turn) {
+            if (isStopped || due.get(partition.name()) != this) {
+                return;
+            }
+            if (partition.log().stagedEndOffset() <= offset) {
+                end(partition);
+                return;
+            }
+            cuts.cut(
+                    partition,
+                    offset,
+                    CutFile.Reason.REVERSED,
+                    turn,
+                    fault -> fault.ifPresentOrElse(cause -> retry(partition, cause, turn), () -> end(partition)));
+        }
+
+        private void retry(Partition partition, Fault fault, ShardTurn turn) {
+            if (!hasWarned && fault != Fault.Plain.CUT_OUTDATED) {
+                hasWarned = true;
+                LOG.warn(
+                        "{} serves no client until it is cut for its reversal, and tries again: {}",
+                        partition,
+                        fault.why());
+            }
+            turn.timers().at(turn.nowMs() + RETRY_MS, nowMs -> attempt(partition, turn));
+        }
+
+        private void end(Partition partition) {
+            if (due.remove(partition.name(), this)) {
+                LOG.info(
+                        "{} is a mirror from offset {} on. Print the records that it had there with: ottla salvage --records {}",
+                        partition,
+                        partition.log().logEndOffset(),
+                        partition.log().folder());
+                leadAgain.accept(partition.name(), partition.topicId());
+            }
+        }
+    }
+}
