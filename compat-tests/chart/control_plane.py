@@ -137,7 +137,7 @@ class Release:
         self.values |= changes
 
     def call(self, method: str, path: str, body: Json | None = None) -> Any:
-        group = "apis/apps" if path.startswith("statefulsets") else "api"
+        group = {"statefulsets": "apis/apps", "cronjobs": "apis/batch"}.get(path.partition("/")[0], "api")
         return control_plane().call(method, f"/{group}/v1/namespaces/{self.namespace}/{path}", body)
 
     def get(self, path: str) -> Any:

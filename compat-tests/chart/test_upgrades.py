@@ -28,6 +28,11 @@ class Upgrades(unittest.TestCase):
         self.release.apply()
         self.assertEqual(self.release.get("statefulsets/ottla")["spec"], before)
 
+    def test_the_pod_of_a_backup_is_admitted(self) -> None:
+        self.install(tls={"enabled": True}, backup={"schedule": "@yearly", "maxAge": "400d", "existingClaim": "a", "storeSecret": "b"})
+        pod = self.release.get("cronjobs/ottla-backup")["spec"]["jobTemplate"]["spec"]["template"]
+        self.release.call("POST", "pods", pod | {"metadata": {"name": "backup"}})
+
     def test_a_further_host_keeps_the_authority(self) -> None:
         self.install(tls={"enabled": True})
         [old] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
