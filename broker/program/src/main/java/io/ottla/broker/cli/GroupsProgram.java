@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.listing.GroupListing;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,9 +30,10 @@ final class GroupsProgram extends ListingCommand {
     }
 
     @Override
-    JsonObject result(ParseResult parsed, BrokerCalls brokers, boolean describes) throws IOException {
+    JsonObject result(ParseResult parsed, BrokerCalls brokers, boolean describes)
+            throws IOException, InterruptedException {
         List<String> ids = parsed.matchedOptionValue(GROUP, List.<String>of());
-        GroupListing listing = new GroupListing(brokers);
+        GroupListing listing = new GroupListing(brokers, ClientClock.REAL);
         var groups = ids.isEmpty() || parsed.hasMatchedOption(ALL_GROUPS) ? listing.all() : listing.named(ids);
         return describes ? listing.describe(groups) : listing.list(groups);
     }

@@ -24,7 +24,8 @@ abstract class ListingCommand extends ClientCommand {
     /** The options that choose among the topics or groups. */
     abstract List<OptionSpec> choices();
 
-    abstract JsonObject result(ParseResult parsed, BrokerCalls brokers, boolean describes) throws IOException;
+    abstract JsonObject result(ParseResult parsed, BrokerCalls brokers, boolean describes)
+            throws IOException, InterruptedException;
 
     @Override
     final CommandSpec spec(String name) {
@@ -47,7 +48,7 @@ abstract class ListingCommand extends ClientCommand {
     }
 
     @Override
-    final int execute(ParseResult parsed) throws IOException {
+    final int execute(ParseResult parsed) throws IOException, InterruptedException {
         boolean describes = parsed.hasMatchedOption(DESCRIBE);
         if (describes == parsed.hasMatchedOption(LIST) || !parsed.unmatched().isEmpty()) {
             String choices = choices().stream().map(OptionSpec::longestName).collect(Collectors.joining(" and "));

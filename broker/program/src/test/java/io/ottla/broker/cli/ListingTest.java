@@ -3,14 +3,23 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.cli.listing.GroupListing;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.testkit.Await;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ListGroupsResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -113,6 +122,20 @@ class ListingTest {
         assertThat(run(0, "groups --list"))
                 .endsWith(",{'name':'workers','type':'share','state':'Empty','coordinator':1}]}");
         assertThat(run(0, "groups --describe --all-groups")).endsWith("'offset':2,'endOffset':3,'lag':1}]}]}");
+    }
+
+    @Test
+    void aCoordinatorThatLoadsIsAskedAgain() throws Exception {
+        var address =
+                new InetSocketAddress("127.0.0.1", broker.endpoints().getFirst().port());
+        var isLoading = new AtomicBoolean(true);
+        try (var connection = BrokerConnection.plain(address, 30_000)) {
+            BrokerCalls calls = (id, call) -> call.api() == ApiKey.LIST_GROUPS && isLoading.getAndSet(false)
+                    ? new ListGroupsResponse().errorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())
+                    : connection.send(id, call);
+
+            assertThat(new GroupListing(calls, ClientClock.REAL).all()).hasSize(2);
+        }
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.listing;
 
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
@@ -10,6 +11,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -28,7 +30,11 @@ import java.util.stream.Stream;
 
 /** The results of {@code ottla groups --json}, for groups of all types. For use by one thread. */
 public final class GroupListing {
+    private static final long PATIENCE_MS = 15_000;
+    private static final long PAUSE_MS = 100;
+
     private final BrokerCalls brokers;
+    private final ClientClock clock;
     private final MetadataResponse cluster;
     private final Map<TopicPartition, MetadataResponsePartition> partitions;
     private final Map<Uuid, String> topicNames = new HashMap<>();
@@ -36,7 +42,8 @@ public final class GroupListing {
     /** A group, and the broker that has listed it. */
     public record Found(Groups.Listed group, int coordinator) {}
 
-    public GroupListing(BrokerCalls brokers) throws IOException {
+    public GroupListing(BrokerCalls brokers, ClientClock clock) throws IOException {
+        this.clock = clock;
         this.brokers = brokers;
         this.cluster = Topics.all(brokers);
         this.partitions = Topics.partitions(cluster);
@@ -44,7 +51,7 @@ public final class GroupListing {
     }
 
     /** Returns all groups that the user may see, by name. */
-    public Collection<Found> all() throws IOException {
+    public Collection<Found> all() throws IOException, InterruptedException {
         if (partitions.entrySet().stream()
                 .anyMatch(each -> each.getKey().topic().equals("__consumer_offsets")
                         && each.getValue().leaderId() < 0)) {
@@ -58,10 +65,11 @@ public final class GroupListing {
     }
 
     /** Asks only the coordinators of these groups, so other brokers may be away. */
-    public Collection<Found> named(List<String> ids) throws IOException {
+    public Collection<Found> named(List<String> ids) throws IOException, InterruptedException {
         List<Found> groups = new ArrayList<>();
         for (String id : new TreeSet<>(ids)) {
-            groups.add(listedBy(valueOf(Groups.coordinatorOf(brokers, id), id))
+            int coordinator = valueOf(onceLoaded(calls -> Groups.coordinatorOf(calls, id)), id);
+            groups.add(listedBy(coordinator)
                     .filter(found -> found.group().id().equals(id))
                     .findFirst()
                     .orElseThrow(() -> new IOException(
@@ -70,11 +78,25 @@ public final class GroupListing {
         return groups;
     }
 
-    private Stream<Found> listedBy(int broker) throws IOException {
-        return Groups.list(brokers, broker)
+    private Stream<Found> listedBy(int broker) throws IOException, InterruptedException {
+        return onceLoaded(calls -> Groups.list(calls, broker))
                 .orThrow(reply -> "broker " + broker + " cannot list its groups: " + reply.reason())
                 .stream()
                 .map(group -> new Found(group, broker));
+    }
+
+    /** Asks again while a coordinator starts, as after a restart of its broker. */
+    private <T> Reply<T> onceLoaded(BrokerCalls.Question<Reply<T>> question) throws IOException, InterruptedException {
+        long endMs = clock.steadyMs() + PATIENCE_MS;
+        while (true) {
+            Reply<T> reply = question.ask(brokers);
+            boolean isStarting = reply.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
+                    || reply.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE;
+            if (!isStarting || clock.steadyMs() >= endMs) {
+                return reply;
+            }
+            clock.sleep(PAUSE_MS);
+        }
     }
 
     public JsonObject list(Collection<Found> groups) {
