@@ -14,6 +14,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -126,8 +127,8 @@ class ListingTest {
 
     @Test
     void aCoordinatorThatLoadsIsAskedAgain() throws Exception {
-        var address =
-                new InetSocketAddress("127.0.0.1", broker.endpoints().getFirst().port());
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
         var isLoading = new AtomicBoolean(true);
         try (var connection = BrokerConnection.plain(address, 30_000)) {
             BrokerCalls calls = (id, call) -> call.api() == ApiKey.LIST_GROUPS && isLoading.getAndSet(false)

@@ -8,6 +8,7 @@ import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.testkit.Await;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -112,7 +113,8 @@ class AuditedChangesTest {
     void aForwardedRequestGivesOneLineLikeADirectOne() throws Exception {
         for (String address : cluster.bootstrapServers().split(",", -1)) {
             int port = Endpoint.parse(address).orElseThrow().port();
-            try (var broker = BrokerConnection.plain(new InetSocketAddress("127.0.0.1", port), 30_000)) {
+            try (var broker =
+                    BrokerConnection.plain(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 30_000)) {
                 var request = new Topics.NewTopic("new", 3, 2, Map.of("retention.ms", "5")).request(30_000);
                 Topics.create(broker, request.validateOnly(true));
                 var id = Topics.create(broker, request.validateOnly(false))
