@@ -109,7 +109,7 @@ public final class JournalReplay {
         }
     }
 
-    /** Only a partition's own folder can stop the replay for good, so setting that log aside is a way out. */
+    /** The journal stays for a partition's folder, also for one that was set aside, since it may be adopted. */
     private void workIn(Path log, Step step) throws IOException {
         try {
             if (!leftOut.contains(log)) {
@@ -117,7 +117,7 @@ public final class JournalReplay {
             }
         } catch (IOException refused) {
             if (refused instanceof ShortageException
-                    || log.getFileName().toString().matches(".+-\\d+")) {
+                    || log.getFileName().toString().matches(".+-(\\d+|stray)")) {
                 throw refused;
             }
             LOG.warn("The journal is not applied to {}: {}", log, RefusalReason.of(refused));

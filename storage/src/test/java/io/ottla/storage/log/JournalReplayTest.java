@@ -81,11 +81,25 @@ class JournalReplayTest {
     }
 
     @Test
-    void aLogThatRefusesItsEntriesCanBeSetAside() throws IOException {
+    void theJournalStaysUntilALogThatWasSetAsideTakesItsEntries() throws IOException {
+        long sizeBytes = logs.disk.stat(segment).sizeBytes();
+        loseUnforcedBytes();
+        Path aside = setAside().resolve(segment.getFileName());
+        logs.simulatedDisk().protect(aside, true);
+        assertThatThrownBy(bed::replay).isInstanceOf(NoPermissionException.class);
+
+        logs.simulatedDisk().protect(aside, false);
+        bed.replay();
+        assertThat(logs.disk.stat(aside).sizeBytes()).isEqualTo(sizeBytes);
+    }
+
+    @Test
+    void aLogThatRefusesItsEntriesCanBeMovedOut() throws IOException {
         logs.simulatedDisk().protect(segment, true);
         assertThatThrownBy(bed::replay).isInstanceOf(NoPermissionException.class);
 
-        logs.simulatedDisk().protect(setAside().resolve(segment.getFileName()), true);
+        // The simulated disk renames only within a folder.
+        logs.disk.rename(segment.getParent(), LogTestBed.LOG_DIR.resolve("outside"));
         bed.replay();
         assertThat(logs.disk.exists(BARRIER)).isFalse();
     }
