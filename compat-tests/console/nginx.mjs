@@ -38,7 +38,7 @@ const configuration = (name, port, target) => `
 export async function startNginx (name, target) {
   const [folder, port] = await Promise.all([mkdtemp(join(tmpdir(), 'ottla-nginx-')), freePort()])
   await writeFile(join(folder, 'nginx.conf'), configuration(name, port, target))
-  const child = spawn(process.env.NGINX ?? 'nginx', ['-p', folder, '-c', 'nginx.conf', '-e', 'stderr'], { stdio: 'inherit' })
+  const child = spawn(process.env.NGINX_PROGRAM ?? 'nginx', ['-p', folder, '-c', 'nginx.conf', '-e', 'stderr'], { stdio: 'inherit' })
   await once(child, 'spawn')
   const ended = once(child, 'exit')
   // The file appears once the port is open.

@@ -228,7 +228,7 @@ try {
   page = await open(ADMIN, '#/topics/parcels')
   for (const [name, run] of Object.entries(STEPS)) {
     await run().catch(async error => {
-      console.log(`FAIL\t${name}\n${await page.locator('body').innerText()}`)
+      console.log(`FAIL\t${name}\n${await page.locator('body').innerText()}\n${broker.output}`)
       throw error
     })
     deepStrictEqual([page.troubles, await page.locator('img').count()], [[], 0], name)

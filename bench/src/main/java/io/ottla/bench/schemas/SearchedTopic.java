@@ -42,7 +42,8 @@ record SearchedTopic(Path folder, double seconds) {
     Table measure(int rounds) throws IOException, InterruptedException {
         TargetSettings settings = TargetSettings.in(folder);
         String console = settings.host() + ":" + FreePorts.pick();
-        Table table = new Table("a producer with " + REQUESTS_PER_SECOND + " requests a second", Table.Comparison.RATIO);
+        Table table =
+                new Table("a producer with " + REQUESTS_PER_SECOND + " requests a second", Table.Comparison.RATIO);
         try (Target broker = TargetKind.OTTLA.create(
                 settings.with("ottla.console.listener", console).with("ottla.schemas.listener", ":0"))) {
             broker.start();
@@ -56,7 +57,10 @@ record SearchedTopic(Path folder, double seconds) {
                 System.err.printf(
                         Locale.ROOT,
                         "round %d: p99 of %.0f us alone, and %.0f us while %.0f records a second are searched%n",
-                        round, latencyMicros(alone, 99), latencyMicros(searched.load(), 99), searched.recordsPerSecond());
+                        round,
+                        latencyMicros(alone, 99),
+                        latencyMicros(searched.load(), 99),
+                        searched.recordsPerSecond());
             }
         }
         return table;
@@ -81,7 +85,8 @@ record SearchedTopic(Path folder, double seconds) {
             builder.append(System.currentTimeMillis(), null, Orders.value(RECORD_BYTES));
         }
         ByteBuffer batch = builder.build();
-        try (BrokerClient client = new BrokerClient(new InetSocketAddress(broker.settings().host(), broker.settings().port()))) {
+        try (BrokerClient client = new BrokerClient(new InetSocketAddress(
+                broker.settings().host(), broker.settings().port()))) {
             BrokerClient.Topic topic = client.topic(TOPIC, 1, Map.of());
             for (int sent = 0; sent < RECORDS; sent += RECORDS_PER_BATCH) {
                 client.append(topic, 0, batch.duplicate());
@@ -102,7 +107,8 @@ record SearchedTopic(Path folder, double seconds) {
                 "--seconds=" + forSeconds));
     }
 
-    private Searched produceDuringSearch(Target broker, String console, double forSeconds) throws IOException, InterruptedException {
+    private Searched produceDuringSearch(Target broker, String console, double forSeconds)
+            throws IOException, InterruptedException {
         AtomicBoolean isOver = new AtomicBoolean();
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             Future<Double> rate = thread.submit(() -> search(console, isOver));

@@ -54,7 +54,9 @@ final class RegistryListener {
     /** The console reads and registers schemas without this listener. */
     OwnRegistry forConsole(BrokerRole broker) {
         SchemaService service = broker.schemas().service();
-        return new OwnRegistry(service, new OwnRegistry.Routes(service::answer, service::rehearse),
+        return new OwnRegistry(
+                service,
+                new OwnRegistry.Routes(service::answer, service::rehearse),
                 broker.network().authorizer(),
                 node.settings().consoleSource().name(),
                 node.clockMs());

@@ -128,7 +128,8 @@ public final class SchemaService implements Schemas {
 
     /** Decides a request, and writes nothing. The result does not fail. */
     public CompletableFuture<Outcome> rehearse(Request request, Rights rights) {
-        return untilClosed(catchUps.begin().thenCompose(reading -> check(() -> api.decide(request, reading.basis(), rights))))
+        return untilClosed(catchUps.begin()
+                        .thenCompose(reading -> check(() -> api.decide(request, reading.basis(), rights))))
                 .exceptionally(failure -> new Outcome(errorFor(failure), List.of()));
     }
 

@@ -156,7 +156,8 @@ final class Api {
             }
             case "topics/NAME/search" -> search(name, query, schemas);
             case "topics/NAME/encodings" -> encodings(name, schemas.orElseThrow(Refusal::noRegistry));
-            case "topics/NAME/hot" -> sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
+            case "topics/NAME/hot" ->
+                sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
             case "hot" -> sampled(client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))));
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
@@ -185,7 +186,8 @@ final class Api {
     private byte[] search(String topic, Query query, Optional<SchemaSight> schemas) throws Exception {
         MessageWindow window = MessageWindow.of(query);
         Remainder next = Remainder.parse(query.text("next"));
-        return asClient(client -> new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next)).toBytes();
+        return asClient(client -> new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next))
+                .toBytes();
     }
 
     private byte[] sampled(Work work) throws Exception {

@@ -105,7 +105,10 @@ final class MessageScan {
         if (batches.isPresent()) {
             addBatches(batches.get());
         } else {
-            skip(nextOffset, endOfDamage(), "the broker finds damage on its disk, or cannot read its bucket; see its log");
+            skip(
+                    nextOffset,
+                    endOfDamage(),
+                    "the broker finds damage on its disk, or cannot read its bucket; see its log");
         }
     }
 

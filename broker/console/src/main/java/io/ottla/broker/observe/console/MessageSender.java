@@ -64,7 +64,8 @@ final class MessageSender {
         if (query.has("back")) {
             return sendBack(stored(topic, "back"), nowMs);
         }
-        BatchRecord message = query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(body.read()));
+        BatchRecord message =
+                query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(body.read()));
         return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
     }
 

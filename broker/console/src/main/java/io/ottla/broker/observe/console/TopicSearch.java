@@ -53,7 +53,8 @@ final class TopicSearch {
 
     JsonObject step(Remainder next) throws IOException, Refusal, InterruptedException {
         if (window.partition().orElse(0) >= topic.partitions().size()) {
-            throw Refusal.notFound(topic.name() + " has no partition " + window.partition().getAsInt());
+            throw Refusal.notFound(
+                    topic.name() + " has no partition " + window.partition().getAsInt());
         }
         findRemainders(next);
         Set<Integer> unknown = new TreeSet<>(sources.keySet());
@@ -75,7 +76,9 @@ final class TopicSearch {
         return page.json()
                 .put("passed", offsetsBefore - offsetsLeft())
                 .put("left", offsetsLeft())
-                .put("next", left.isEmpty() ? null : left.firstEntry().getValue().toString());
+                .put(
+                        "next",
+                        left.isEmpty() ? null : left.firstEntry().getValue().toString());
     }
 
     private void findRemainders(Remainder next) throws IOException {
@@ -115,12 +118,13 @@ final class TopicSearch {
     private long searchStartOf(Remainder remainder, Pace pace) throws IOException, Refusal, InterruptedException {
         MessageScan scan = MessageScan.readLittle(
                 client, sources.get(remainder.partition()), remainder.fromOffset(), remainder.endOffset());
+        pace.fetched();
         scan.gaps().forEach(page::addProblem);
         int matchesBefore = matches;
         for (BatchRecord record : scan.records()) {
             matches += page.add(remainder.partition(), record) ? 1 : 0;
             pace.restIfDue();
-            if (isDone(pace)) {
+            if (matches == window.limit() || pace.isFetchOver()) {
                 return record.offset() + 1;
             }
         }

@@ -137,7 +137,7 @@ class Topic {
 
   searchAll = () => {
     this.leave()
-    Object.assign(this, { before: [], wishes: this.wishes + 1 })
+    Object.assign(this, { before: [], wishes: this.wishes + 1, notice: '' })
     this.found = this.scan = new TopicSearch(`${this.address}/search?${this.query()}`, this.redraw)
     this.scan.run()
   }

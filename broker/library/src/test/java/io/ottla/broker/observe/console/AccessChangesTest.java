@@ -23,7 +23,11 @@ class AccessChangesTest {
 
     @BeforeAll
     void start() throws Exception {
-        broker = Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").set("authorizer.class.name", AccessKeys.STANDARD).set("allow.everyone.if.no.acl.found", "true").build());
+        broker = Ottla.start(ActionsTest.withConsole()
+                .set(Writes.KEY, "all")
+                .set("authorizer.class.name", AccessKeys.STANDARD)
+                .set("allow.everyone.if.no.acl.found", "true")
+                .build());
         user = ConsoleUser.of(broker);
     }
 
@@ -33,15 +37,19 @@ class AccessChangesTest {
     }
 
     private static String acl(String verb, String kind, String resource) {
-        return "{'" + verb + "':[{'principal':'User:ann','operation':'ALTER','kind':'" + kind + "','resource':'" + resource + "'}]}";
+        return "{'" + verb + "':[{'principal':'User:ann','operation':'ALTER','kind':'" + kind + "','resource':'"
+                + resource + "'}]}";
     }
 
     @Test
     void theFirstAndTheLastAclOfAResourceHaveAWarning() throws Exception {
         String rights = "/api/users/ann?kind=TOPIC&resource=orders";
 
-        assertThat(user.change("acls", acl("add", "TOPIC", "orders"))).contains("the first ACL").doesNotContain("You lose");
+        assertThat(user.change("acls", acl("add", "TOPIC", "orders")))
+                .contains("the first ACL")
+                .doesNotContain("You lose");
         user.await(rights, "'allowed':['ALTER','DESCRIBE']");
+        assertAnswer(user.preview("acls", acl("add", "TOPIC", "orders")), 200, "'warnings':[]");
         assertThat(user.change("acls", acl("remove", "TOPIC", "orders"))).contains("the last ACL");
         user.await(rights, "'allowed':['READ',");
     }
@@ -56,11 +64,14 @@ class AccessChangesTest {
 
     @Test
     void aPasswordIsInNoAnswerAndReplacesNoneUnseen() throws Exception {
-        String plan = user.preview("users", "{'name':'bob','password':'sesame'}").body();
+        String plan =
+                user.preview("users", "{'name':'bob','password':'sesame'}").body();
         String confirmed = plan.replace("{", "{'password':'sesame',");
 
         assertAnswer(user.apply("users", plan), 400, "password must be");
-        assertThat(user.apply("users", confirmed).body()).contains("\"applied\":true").doesNotContain("sesame");
+        assertThat(user.apply("users", confirmed).body())
+                .contains("\"applied\":true")
+                .doesNotContain("sesame");
         user.await("/api/users", "'name':'bob','mechanisms':['SCRAM-SHA-256','SCRAM-SHA-512']");
         assertAnswer(user.apply("users", confirmed), 409, "exists now");
         user.change("users/bob/deletion", "{}");

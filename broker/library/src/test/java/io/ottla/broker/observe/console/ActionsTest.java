@@ -56,11 +56,19 @@ class ActionsTest {
 
     @Test
     void actionsAreOffByDefault() throws Exception {
-        try (Ottla other = Ottla.start(withConsole().set("ottla.schemas.listener", ":0").build())) {
+        try (Ottla other =
+                Ottla.start(withConsole().set("ottla.schemas.listener", ":0").build())) {
             ConsoleUser viewer = ConsoleUser.of(other);
             for (String action : List.of(
                     "topics",
-                    "topics/t/deletion", "topics/t/emptying", "topics/t/partitions", "subjects", "acls", "quotas", "users", "users/u/deletion",
+                    "topics/t/deletion",
+                    "topics/t/emptying",
+                    "topics/t/partitions",
+                    "subjects",
+                    "acls",
+                    "quotas",
+                    "users",
+                    "users/u/deletion",
                     "topics/t/settings",
                     "brokers/1/settings",
                     "groups/g/offsets",

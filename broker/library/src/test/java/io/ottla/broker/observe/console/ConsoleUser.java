@@ -54,7 +54,8 @@ public record ConsoleUser(HttpClient browser, String console, String name, Strin
     }
 
     void produce(String topic, int partition, String value) throws IOException, InterruptedException {
-        ActionsTest.assertAnswer(post("/api/topics/" + topic + "/messages?partition=" + partition, value), 200, "offset");
+        ActionsTest.assertAnswer(
+                post("/api/topics/" + topic + "/messages?partition=" + partition, value), 200, "offset");
     }
 
     /** Asks until the answer has a text, in which apostrophes stand for quotes. The test's timeout ends the wait. */

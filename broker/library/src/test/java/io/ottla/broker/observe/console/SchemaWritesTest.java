@@ -21,7 +21,10 @@ class SchemaWritesTest {
 
     @BeforeAll
     void start() throws Exception {
-        broker = Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").set("ottla.schemas.listener", ":0").build());
+        broker = Ottla.start(ActionsTest.withConsole()
+                .set(Writes.KEY, "all")
+                .set("ottla.schemas.listener", ":0")
+                .build());
         user = ConsoleUser.of(broker);
     }
 

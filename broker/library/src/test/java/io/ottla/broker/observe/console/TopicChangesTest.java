@@ -43,7 +43,9 @@ class TopicChangesTest {
 
         assertAnswer(user.get("/api/topics/full/messages"), 200, "'searched':3");
         assertAnswer(user.apply("topics/full/emptying", plan.body()), 200, "'recordCount':2");
-        assertThat(user.get("/api/topics/full/messages").body()).contains("late").doesNotContain("early");
+        assertThat(user.get("/api/topics/full/messages").body())
+                .contains("late")
+                .doesNotContain("early");
     }
 
     @ParameterizedTest
@@ -59,14 +61,17 @@ class TopicChangesTest {
     @Test
     void partitionsAreAddedOnce() throws Exception {
         user.createTopic("narrow", 2);
-        String plan = user.preview("topics/narrow/partitions", "{'partitions':5}").body();
+        String plan =
+                user.preview("topics/narrow/partitions", "{'partitions':5}").body();
 
         assertAnswer(user.apply("topics/narrow/partitions", plan), 200, "'before':2,'partitions':5");
         assertAnswer(user.apply("topics/narrow/partitions", plan), 422, "5");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"emptying|{}", "partitions|{'partitions':9}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"emptying|{}", "partitions|{'partitions':9}"})
     void internalTopicsAndThoseWithAnotherIdStay(String change, String wish) throws Exception {
         String action = "topics/" + change + "/" + change;
         user.createTopic(change, 1);

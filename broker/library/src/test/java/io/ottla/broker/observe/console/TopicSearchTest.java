@@ -56,7 +56,8 @@ class TopicSearchTest {
     }
 
     private Map<String, Object> step(String topic, String query) throws Exception {
-        return Json.object(user.get("/api/topics/" + topic + "/search?limit=1&" + query).body());
+        return Json.object(
+                user.get("/api/topics/" + topic + "/search?limit=1&" + query).body());
     }
 
     @Test

@@ -14,7 +14,8 @@ public record LedPartition(Uuid topicId, TopicPartition partition, int leader) {
     /** A partition without a leader has a negative one. */
     public static List<LedPartition> allOf(MetadataResponse.MetadataResponseTopic topic) {
         return topic.partitions().stream()
-                .map(each -> new LedPartition(topic.topicId(), new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId()))
+                .map(each -> new LedPartition(
+                        topic.topicId(), new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId()))
                 .toList();
     }
 
@@ -23,7 +24,8 @@ public record LedPartition(Uuid topicId, TopicPartition partition, int leader) {
         Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
         for (LedPartition each : partitions) {
             if (each.leader >= 0) {
-                leaders.computeIfAbsent(each.leader, unused -> new ArrayList<>()).add(each.partition);
+                leaders.computeIfAbsent(each.leader, unused -> new ArrayList<>())
+                        .add(each.partition);
             }
         }
         return leaders;

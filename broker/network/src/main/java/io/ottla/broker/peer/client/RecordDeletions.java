@@ -21,18 +21,25 @@ public final class RecordDeletions {
      * @param offsets the first offset that stays, for each of these partitions
      */
     public static Map<TopicPartition, Reply<Void>> before(
-            BrokerCalls brokers, Map<Integer, List<TopicPartition>> leaders, Map<TopicPartition, Long> offsets, int timeoutMs)
+            BrokerCalls brokers,
+            Map<Integer, List<TopicPartition>> leaders,
+            Map<TopicPartition, Long> offsets,
+            int timeoutMs)
             throws IOException {
         Map<TopicPartition, Reply<Void>> replies = new TreeMap<>();
         for (Map.Entry<Integer, List<TopicPartition>> led : leaders.entrySet()) {
             var topics = Parts.byTopic(
                     led.getValue(),
-                    name -> new DeleteRecordsPartition().partitionIndex(name.partition()).offset(offsets.get(name)),
+                    name -> new DeleteRecordsPartition()
+                            .partitionIndex(name.partition())
+                            .offset(offsets.get(name)),
                     (topic, own) -> new DeleteRecordsTopic().name(topic).partitions(own));
             var request = new DeleteRecordsRequest().topics(topics).timeoutMs(timeoutMs);
-            for (var topic : brokers.askOnce(led.getKey(), request, DeleteRecordsResponse.class).topics()) {
+            for (var topic : brokers.askOnce(led.getKey(), request, DeleteRecordsResponse.class)
+                    .topics()) {
                 for (var each : topic.partitions()) {
-                    replies.put(new TopicPartition(topic.name(), each.partitionIndex()), Reply.of(each.errorCode(), null));
+                    replies.put(
+                            new TopicPartition(topic.name(), each.partitionIndex()), Reply.of(each.errorCode(), null));
                 }
             }
         }

@@ -58,7 +58,8 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
     }
 
     public JsonObject quotas(Query query) throws IOException, Refusal {
-        List<Quota> found = found(Refusal.check("quotas need DescribeConfigs on the cluster", allQuotas()), query, Quota::names);
+        List<Quota> found =
+                found(Refusal.check("quotas need DescribeConfigs on the cluster", allQuotas()), query, Quota::names);
         return new JsonObject().put("found", found.size()).put("quotas", first(found, query), Quota::toJson);
     }
 
@@ -79,23 +80,31 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
         return new JsonObject()
                 .put("authorizer", rules.authorizer())
                 .put("found", found.size())
-                .put("users", first(found, query), name -> summary(name, passwords)
-                        .putKnown("aclCount", aclCounts.getOrDefault(name, 0L))
-                        .putKnown("quotaCount", quotas.isOk() ? quotaCounts.getOrDefault(name, 0L) : -1));
+                .put(
+                        "users",
+                        first(found, query),
+                        name -> summary(name, passwords)
+                                .putKnown("aclCount", aclCounts.getOrDefault(name, 0L))
+                                .putKnown("quotaCount", quotas.isOk() ? quotaCounts.getOrDefault(name, 0L) : -1));
     }
 
     /** Any name has an answer, since the brokers keep no list of the users with certificates or tokens. */
     public JsonObject user(String name, Query query) throws IOException, Refusal {
         JsonObject page = summary(name, passwords());
         Rules rules = rules();
-        List<Acl> own = rules.acls().stream().filter(acl -> Permissions.concerns(acl, name)).toList();
-        page.put("authorizer", rules.authorizer()).put("aclCount", own.size()).put("acls", first(own, query), AclJson::of);
+        List<Acl> own = rules.acls().stream()
+                .filter(acl -> Permissions.concerns(acl, name))
+                .toList();
+        page.put("authorizer", rules.authorizer())
+                .put("aclCount", own.size())
+                .put("acls", first(own, query), AclJson::of);
         if (policy.isPresent()) {
             String host = query.text("host").isEmpty() ? Acl.WILDCARD : query.text("host");
             putRights(page, new Permissions(policy.get(), rules.acls(), name, host), query);
         }
         Reply<List<Quota>> quotas = allQuotas();
-        List<Quota> limits = quotas.value().stream().filter(quota -> quota.concerns(name)).toList();
+        List<Quota> limits =
+                quotas.value().stream().filter(quota -> quota.concerns(name)).toList();
         return quotas.isOk()
                 ? page.put("quotaCount", limits.size()).put("quotas", first(limits, query), Quota::toJson)
                 : page.putNull("quotaCount").putNull("quotas");
@@ -104,7 +113,8 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
     private static void putRights(JsonObject page, Permissions permissions, Query query) throws Refusal {
         List<Scope> scopes = query.text("resource").isEmpty()
                 ? permissions.scopes()
-                : List.of(new Scope(AclJson.named(ResourceKind.class, "kind", query.text("kind")), query.text("resource"), false));
+                : List.of(new Scope(
+                        AclJson.named(ResourceKind.class, "kind", query.text("kind")), query.text("resource"), false));
         page.put("superUser", permissions.isSuperUser())
                 .put("rightCount", scopes.size())
                 .put("rights", first(scopes, query), permissions::in);
@@ -121,7 +131,9 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
             return new Rules("none", List.of());
         }
         List<Acl> acls = Refusal.check(reply.isForbidden() ? "ACLs need Describe on the cluster" : "ACLs", reply);
-        return new Rules(policy.isPresent() ? "standard" : "plug-in", acls.stream().distinct().sorted(ORDER).toList());
+        return new Rules(
+                policy.isPresent() ? "standard" : "plug-in",
+                acls.stream().distinct().sorted(ORDER).toList());
     }
 
     private Map<String, Set<ScramMechanism>> passwords() throws IOException, Refusal {
@@ -131,7 +143,9 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
     private Reply<List<Quota>> allQuotas() throws IOException {
         var reply = Quotas.all(client);
         List<Quota> quotas = new ArrayList<>();
-        reply.value().forEach((entity, limits) -> limits.forEach((key, limit) -> quotas.add(new Quota(entity, key, Optional.of(limit)))));
+        reply.value()
+                .forEach((entity, limits) ->
+                        limits.forEach((key, limit) -> quotas.add(new Quota(entity, key, Optional.of(limit)))));
         return new Reply<>(quotas, reply.error(), reply.reason());
     }
 
@@ -142,7 +156,9 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
     private static <T> List<T> found(Collection<T> all, Query query, Function<T, Stream<String>> namesOf) {
         String find = query.text("find").toLowerCase(Locale.ROOT);
         Predicate<String> matches = name -> name.toLowerCase(Locale.ROOT).contains(find);
-        return all.stream().filter(each -> find.isEmpty() || namesOf.apply(each).anyMatch(matches)).toList();
+        return all.stream()
+                .filter(each -> find.isEmpty() || namesOf.apply(each).anyMatch(matches))
+                .toList();
     }
 
     private static <T> List<T> first(List<T> all, Query query) throws Refusal {

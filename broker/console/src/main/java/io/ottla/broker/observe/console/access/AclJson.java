@@ -28,7 +28,9 @@ public final class AclJson {
     private AclJson() {}
 
     public static JsonObject of(Acl acl) {
-        Optional<Operation> operation = Stream.of(Operation.values()).filter(each -> each.code() == acl.operation()).findFirst();
+        Optional<Operation> operation = Stream.of(Operation.values())
+                .filter(each -> each.code() == acl.operation())
+                .findFirst();
         return new JsonObject()
                 .put("principal", acl.principal())
                 .put("permission", (acl.permissionType() == Acl.ALLOW ? Permission.ALLOW : Permission.DENY).name())
@@ -45,14 +47,18 @@ public final class AclJson {
 
     /** Empty for a kind of a later version. */
     static Optional<ResourceKind> kindOf(Acl acl) {
-        return Stream.of(ResourceKind.values()).filter(each -> each.code() == acl.resourceType()).findFirst();
+        return Stream.of(ResourceKind.values())
+                .filter(each -> each.code() == acl.resourceType())
+                .findFirst();
     }
 
     /** Reads a valid ACL. Unless the fields say otherwise, it allows, is literal, and holds for all hosts. */
     public static Acl in(Fields fields) throws Refusal {
         fields.allow("principal", "permission", "operation", "kind", "resource", "pattern", "host");
-        boolean denies = fields.has("permission") && named(Permission.class, "permission", fields.text("permission")) == Permission.DENY;
-        boolean isPrefix = fields.has("pattern") && named(PatternType.class, "pattern", fields.text("pattern")) == PatternType.PREFIXED;
+        boolean denies = fields.has("permission")
+                && named(Permission.class, "permission", fields.text("permission")) == Permission.DENY;
+        boolean isPrefix = fields.has("pattern")
+                && named(PatternType.class, "pattern", fields.text("pattern")) == PatternType.PREFIXED;
         Acl acl = new Acl(
                 named(ResourceKind.class, "kind", fields.text("kind")).code(),
                 fields.text("resource"),

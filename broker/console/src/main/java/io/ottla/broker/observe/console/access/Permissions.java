@@ -55,7 +55,8 @@ public final class Permissions {
     public boolean isOpen(Acl acl) {
         Asker stranger = new Asker("", Acl.WILDCARD);
         return Scope.of(acl)
-                .filter(scope -> policy.ruling(book, stranger, Operation.DESCRIBE, scope.kind(), scope.example()) == Ruling.ALLOWED_WITHOUT_ACL)
+                .filter(scope -> policy.ruling(book, stranger, Operation.DESCRIBE, scope.kind(), scope.example())
+                        == Ruling.ALLOWED_WITHOUT_ACL)
                 .isPresent();
     }
 
@@ -77,7 +78,10 @@ public final class Permissions {
     }
 
     private List<String> operations(Scope scope, Predicate<Ruling> wanted) {
-        return scope.operations().stream().filter(operation -> wanted.test(ruling(operation, scope))).map(Operation::name).toList();
+        return scope.operations().stream()
+                .filter(operation -> wanted.test(ruling(operation, scope)))
+                .map(Operation::name)
+                .toList();
     }
 
     private Ruling ruling(Operation operation, Scope scope) {

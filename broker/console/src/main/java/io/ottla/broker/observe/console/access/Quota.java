@@ -28,26 +28,37 @@ public record Quota(Entity entity, String key, Optional<Double> limit) {
         if (parts.isEmpty()) {
             throw Refusal.wrong("a quota needs a user, a client id or an address");
         }
-        if (!fields.names().contains("value") || (fields.has("value") && !fields.text("value").matches("[0-9]{1,19}([.][0-9]+)?"))) {
+        if (!fields.names().contains("value")
+                || (fields.has("value") && !fields.text("value").matches("[0-9]{1,19}([.][0-9]+)?"))) {
             throw Refusal.wrong("value must be a number in quotes, or null to remove the quota");
         }
-        return new Quota(new Entity(parts), fields.text("key"), Optional.ofNullable(fields.textOrNull("value")).map(Double::valueOf));
+        return new Quota(
+                new Entity(parts),
+                fields.text("key"),
+                Optional.ofNullable(fields.textOrNull("value")).map(Double::valueOf));
     }
 
     /** Null if the limit is not set. */
     public String value() {
-        return limit.map(number -> Double.isFinite(number) ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString() : number.toString())
+        return limit.map(number -> Double.isFinite(number)
+                        ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                        : number.toString())
                 .orElse(null);
     }
 
     /** Empty if the quota names no user. */
     Optional<String> user() {
-        return entity.parts().stream().filter(part -> part.type().equals(Part.USER)).findFirst().flatMap(Part::name);
+        return entity.parts().stream()
+                .filter(part -> part.type().equals(Part.USER))
+                .findFirst()
+                .flatMap(Part::name);
     }
 
     /** True for the user's own quotas, and for the defaults of all users. */
     boolean concerns(String user) {
-        return entity.parts().stream().anyMatch(part -> part.type().equals(Part.USER) && part.name().orElse(user).equals(user));
+        return entity.parts().stream()
+                .anyMatch(part -> part.type().equals(Part.USER)
+                        && part.name().orElse(user).equals(user));
     }
 
     Stream<String> names() {

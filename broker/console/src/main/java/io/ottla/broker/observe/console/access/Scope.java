@@ -54,7 +54,16 @@ record Scope(ResourceKind kind, String name, boolean isPrefix) {
         return switch (kind) {
             case TOPIC -> List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
             case GROUP -> List.of(READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
-            case CLUSTER -> List.of(CREATE, DELETE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE);
+            case CLUSTER ->
+                List.of(
+                        CREATE,
+                        DELETE,
+                        ALTER,
+                        DESCRIBE,
+                        CLUSTER_ACTION,
+                        DESCRIBE_CONFIGS,
+                        ALTER_CONFIGS,
+                        IDEMPOTENT_WRITE);
             case TRANSACTIONAL_ID -> List.of(WRITE, DESCRIBE, TWO_PHASE_COMMIT);
             case DELEGATION_TOKEN -> List.of(DESCRIBE);
             case USER -> List.of(CREATE_TOKENS, DESCRIBE_TOKENS);
@@ -62,6 +71,9 @@ record Scope(ResourceKind kind, String name, boolean isPrefix) {
     }
 
     JsonObject toJson() {
-        return new JsonObject().put("kind", kind.name()).put("resource", name).put("pattern", AclJson.patternName(isPrefix));
+        return new JsonObject()
+                .put("kind", kind.name())
+                .put("resource", name)
+                .put("pattern", AclJson.patternName(isPrefix));
     }
 }

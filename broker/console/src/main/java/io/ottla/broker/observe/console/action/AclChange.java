@@ -54,7 +54,8 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
         if (!present.containsAll(edit.removed())) {
             throw Refusal.notFound("an ACL that is to be removed does not exist");
         }
-        return edit.toJson().putTexts("warnings", policy.isPresent() ? warnings(edit, present, policy.get()) : List.of());
+        return edit.toJson()
+                .putTexts("warnings", policy.isPresent() ? warnings(edit, present, policy.get()) : List.of());
     }
 
     @Override

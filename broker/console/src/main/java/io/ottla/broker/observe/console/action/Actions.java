@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds the action for a POST, runs it as the client's user, and logs each change. */
-public record Actions(ClusterClient client, Writes writes, Optional<OwnRegistry> registry, Optional<AccessPolicy> policy) {
+public record Actions(
+        ClusterClient client, Writes writes, Optional<OwnRegistry> registry, Optional<AccessPolicy> policy) {
     private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
     private static final int LOGGED_CHARS_MAX = 4_000;
 

@@ -29,8 +29,8 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
             throw Refusal.wrong("a partition needs a topic");
         }
         Map<TopicPartition, Long> present = IdleGroup.find(client, groupId).offsets();
-        TopicLogs logs =
-                TopicLogs.readable(client, wish.has("topic") ? List.of(wish.text("topic")) : topicsOf(present.keySet()));
+        TopicLogs logs = TopicLogs.readable(
+                client, wish.has("topic") ? List.of(wish.text("topic")) : topicsOf(present.keySet()));
         if (wish.has("partition")) {
             logs = logs.only(Set.of(
                     new TopicPartition(wish.text("topic"), (int) wish.number("partition", 0, Integer.MAX_VALUE))));

@@ -21,7 +21,8 @@ record Operator(ClusterClient client) {
     }
 
     void requireAlterOnCluster() throws IOException, Refusal {
-        int allowed = Refusal.check("the cluster", Nodes.registered(client, true)).clusterAuthorizedOperations();
+        int allowed =
+                Refusal.check("the cluster", Nodes.registered(client, true)).clusterAuthorizedOperations();
         if ((allowed & Operation.ALTER.bit()) == 0) {
             throw new Refusal(Refusal.FORBIDDEN, "you lack the right to alter the cluster");
         }
@@ -32,7 +33,8 @@ record Operator(ClusterClient client) {
      *
      * @param verb the change, for a refusal
      */
-    MetadataResponse.MetadataResponseTopic topic(String name, Operation needed, String verb) throws IOException, Refusal {
+    MetadataResponse.MetadataResponseTopic topic(String name, Operation needed, String verb)
+            throws IOException, Refusal {
         if (name.startsWith(INTERNAL_PREFIX)) {
             throw Refusal.wrong("topic " + name + " is internal, and the console does not " + verb + " such a topic");
         }

@@ -32,7 +32,9 @@ record PasswordChange(ClusterClient client) implements Action {
         // A request may name a user only once.
         for (ScramMechanism mechanism : ScramMechanism.values()) {
             var password = new ScramCredentials.Password(user, mechanism, plan.name("password"));
-            Refusal.check(mechanism.saslName() + " of " + user, ScramCredentials.set(client, List.of(password)).get(user));
+            Refusal.check(
+                    mechanism.saslName() + " of " + user,
+                    ScramCredentials.set(client, List.of(password)).get(user));
         }
         return toJson(user, exists);
     }
@@ -42,6 +44,9 @@ record PasswordChange(ClusterClient client) implements Action {
     }
 
     private JsonObject toJson(String user, boolean exists) {
-        return new JsonObject().put("name", user).put("exists", exists).put("own", new Operator(client).name().equals(user));
+        return new JsonObject()
+                .put("name", user)
+                .put("exists", exists)
+                .put("own", new Operator(client).name().equals(user));
     }
 }

@@ -30,7 +30,8 @@ record QuotaChange(ClusterClient client) implements Action {
         fields.allow("entity", "key", "value", "before", Actions.APPLIED);
         Quota wanted = Quota.in(fields);
         String key = wanted.key();
-        Map<String, Double> limits = Refusal.check("quotas", Quotas.all(client)).getOrDefault(wanted.entity(), Map.of());
+        Map<String, Double> limits =
+                Refusal.check("quotas", Quotas.all(client)).getOrDefault(wanted.entity(), Map.of());
         Quota present = new Quota(wanted.entity(), key, Optional.ofNullable(limits.get(key)));
         if (fields.names().contains("before") && !Objects.equals(fields.textOrNull("before"), present.value())) {
             throw Refusal.outdated(key + " has another value now");
@@ -41,7 +42,8 @@ record QuotaChange(ClusterClient client) implements Action {
         Quotas.Change change = wanted.limit().isPresent()
                 ? new Quotas.Change(wanted.entity(), Map.of(key, wanted.limit().get()), Set.of())
                 : new Quotas.Change(wanted.entity(), Map.of(), Set.of(key));
-        for (Reply<Void> reply : Quotas.change(client, List.of(change), validateOnly).values()) {
+        for (Reply<Void> reply :
+                Quotas.change(client, List.of(change), validateOnly).values()) {
             Refusal.check("the quota", reply);
         }
         return wanted.toJson().put("before", present.value());

@@ -37,7 +37,10 @@ record SchemaRegistration(OwnRegistry registry, ClusterClient.Home home) impleme
         }
 
         JsonObject body() {
-            return new JsonObject().put("schemaType", type).put("schema", schema).put("references", references, each -> each);
+            return new JsonObject()
+                    .put("schemaType", type)
+                    .put("schema", schema)
+                    .put("references", references, each -> each);
         }
 
         Request request() {
@@ -60,7 +63,8 @@ record SchemaRegistration(OwnRegistry registry, ClusterClient.Home home) impleme
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         Draft draft = Draft.in(plan);
         if (plan.has("version")) {
-            int version = answerIn(registry.rehearse(home, draft.request()).response()).integer("version");
+            int version = answerIn(registry.rehearse(home, draft.request()).response())
+                    .integer("version");
             if (version != plan.number("version", 1, Integer.MAX_VALUE)) {
                 throw Refusal.outdated("the subject has changed");
             }

@@ -62,7 +62,9 @@ record TopicEmptying(ClusterClient client, String name) implements Action {
             if (reply.getValue().error() == ErrorCode.POLICY_VIOLATION && emptied == 0) {
                 throw kept("it is only compacted, is protected, is a mirror, or holds the schemas");
             }
-            Refusal.check(emptied + " of " + ends.size() + " partitions were emptied, but not " + reply.getKey(), reply.getValue());
+            Refusal.check(
+                    emptied + " of " + ends.size() + " partitions were emptied, but not " + reply.getKey(),
+                    reply.getValue());
         }
     }
 
@@ -93,8 +95,11 @@ record TopicEmptying(ClusterClient client, String name) implements Action {
                 .put("topic", name)
                 .put("id", topic.topicId().toString())
                 .put("recordCount", recordCount)
-                .put("ends", ends.entrySet(), end -> new JsonObject()
-                        .put("partition", end.getKey().partition())
-                        .put("offset", end.getValue()));
+                .put(
+                        "ends",
+                        ends.entrySet(),
+                        end -> new JsonObject()
+                                .put("partition", end.getKey().partition())
+                                .put("offset", end.getValue()));
     }
 }

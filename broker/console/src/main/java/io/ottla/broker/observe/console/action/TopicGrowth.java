@@ -31,7 +31,13 @@ record TopicGrowth(ClusterClient client, String name) implements Action {
         if (fields.has("id") && !fields.text("id").equals(id)) {
             throw Refusal.outdated("the topic was created again");
         }
-        Refusal.check("topic " + name, Topics.grow(client, Map.of(name, count), TIMEOUT_MS, validateOnly).get(name));
-        return new JsonObject().put("id", id).put("before", topic.partitions().size()).put("partitions", count);
+        Refusal.check(
+                "topic " + name,
+                Topics.grow(client, Map.of(name, count), TIMEOUT_MS, validateOnly)
+                        .get(name));
+        return new JsonObject()
+                .put("id", id)
+                .put("before", topic.partitions().size())
+                .put("partitions", count);
     }
 }

@@ -32,7 +32,8 @@ record UserDeletion(ClusterClient client, String user) implements Action {
     }
 
     private Set<ScramMechanism> mechanisms() throws IOException, Refusal {
-        Set<ScramMechanism> mechanisms = Refusal.check("users", ScramCredentials.all(client)).get(user);
+        Set<ScramMechanism> mechanisms =
+                Refusal.check("users", ScramCredentials.all(client)).get(user);
         if (mechanisms == null) {
             throw Refusal.notFound("user " + user + " has no password of SCRAM");
         }
@@ -42,7 +43,9 @@ record UserDeletion(ClusterClient client, String user) implements Action {
     private JsonObject toJson(Set<ScramMechanism> mechanisms) {
         return new JsonObject()
                 .put("name", user)
-                .putTexts("mechanisms", mechanisms.stream().map(ScramMechanism::saslName).toList())
+                .putTexts(
+                        "mechanisms",
+                        mechanisms.stream().map(ScramMechanism::saslName).toList())
                 .put("own", new Operator(client).name().equals(user));
     }
 }

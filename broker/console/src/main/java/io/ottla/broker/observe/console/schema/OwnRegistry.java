@@ -81,7 +81,8 @@ public final class OwnRegistry {
     private <T> T asUser(ClusterClient.Home home, Function<Rights, CompletableFuture<T>> call) throws IOException {
         ConnectionInfo connection = connectionOf(home);
         try {
-            return call.apply(UserRights.of(authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
+            return call.apply(
+                            UserRights.of(authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException late) {
             throw new IOException("the registry has not answered in time", late);

@@ -156,8 +156,7 @@ public final class RecordDecoder {
     }
 
     /** @param use must not keep the JSON, which may be large */
-    private <T> T decode(Version version, Framed framed, Use<T> use)
-            throws UndecodableException {
+    private <T> T decode(Version version, Framed framed, Use<T> use) throws UndecodableException {
         checkTime();
         sight.decoding().acquireUninterruptibly();
         long startMs = clockMs.getAsLong();

@@ -40,17 +40,23 @@ public record RecordEncoder(SchemaSight sight, Query query) {
     /** Lists the subjects of a topic, each with the messages of its latest version. */
     public static JsonObject choicesOf(SchemaSight sight, String topic) {
         Catalog catalog = sight.schemas().known().catalog();
-        List<Version> latest = new SubjectPages(sight).ofTopic(topic).stream()
-                .flatMap(name -> catalog.subject(SubjectName.parse(name)).latest().stream())
-                .toList();
+        List<Version> latest = new SubjectPages(sight)
+                .ofTopic(topic).stream()
+                        .flatMap(name -> catalog.subject(SubjectName.parse(name)).latest().stream())
+                        .toList();
         return new JsonObject()
-                .put("encodings", latest, version -> SubjectPages.placeOf(version)
-                        .putTexts("messages", messagesOf(sight, version, catalog)));
+                .put(
+                        "encodings",
+                        latest,
+                        version -> SubjectPages.placeOf(version)
+                                .putTexts("messages", messagesOf(sight, version, catalog)));
     }
 
     private static List<String> messagesOf(SchemaSight sight, Version version, Catalog catalog) {
         try {
-            return sight.schemas().parser().parse(version, catalog).messages().stream().limit(MESSAGES_MAX).toList();
+            return sight.schemas().parser().parse(version, catalog).messages().stream()
+                    .limit(MESSAGES_MAX)
+                    .toList();
         } catch (InvalidSchemaException reportedWhenSending) {
             return List.of();
         }
@@ -69,7 +75,11 @@ public record RecordEncoder(SchemaSight sight, Query query) {
                 .filter(header -> ofValue.isEmpty() || !header.key().equals(Framed.VALUE_HEADER))
                 .toList();
         return new BatchRecord(
-                0, 0, encoded("key", typed.key(), ofKey, catalog), encoded("value", typed.value(), ofValue, catalog), headers);
+                0,
+                0,
+                encoded("key", typed.key(), ofKey, catalog),
+                encoded("value", typed.value(), ofValue, catalog),
+                headers);
     }
 
     /** Empty if the part stays as it is. */
@@ -83,10 +93,13 @@ public record RecordEncoder(SchemaSight sight, Query query) {
             VersionKey key = new VersionKey(name, query.number(part + "Version", 0, Integer.MAX_VALUE));
             return Optional.of(catalog.version(key).orElseThrow(() -> Refusal.notFound("there is no " + key)));
         }
-        return Optional.of(catalog.subject(name).latest().orElseThrow(() -> Refusal.notFound("there is no subject '" + name + "'")));
+        return Optional.of(catalog.subject(name)
+                .latest()
+                .orElseThrow(() -> Refusal.notFound("there is no subject '" + name + "'")));
     }
 
-    private ByteBuffer encoded(String part, ByteBuffer json, Optional<Version> version, Catalog catalog) throws Refusal {
+    private ByteBuffer encoded(String part, ByteBuffer json, Optional<Version> version, Catalog catalog)
+            throws Refusal {
         if (json == null || version.isEmpty()) {
             return json;
         }
@@ -104,7 +117,8 @@ public record RecordEncoder(SchemaSight sight, Query query) {
         } catch (InvalidSchemaException | UnencodableException misfit) {
             throw new Refusal(
                     Refusal.BAD_MESSAGE,
-                    "Nothing was sent: the " + part + " does not fit " + version.get().key() + ": " + misfit.getMessage());
+                    "Nothing was sent: the " + part + " does not fit "
+                            + version.get().key() + ": " + misfit.getMessage());
         } finally {
             sight.decoding().release();
         }

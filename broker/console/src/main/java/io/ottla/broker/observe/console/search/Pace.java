@@ -25,6 +25,7 @@ public final class Pace {
     private final Sleep sleep;
     private final long stepBeganNanos;
     private long sliceBeganNanos;
+    private long fetchedNanos;
 
     Pace(LongSupplier clockNanos, Sleep sleep) {
         this.clockNanos = clockNanos;
@@ -46,6 +47,17 @@ public final class Pace {
         }
     }
 
+    /** Called when a fetch has returned. */
+    public void fetched() {
+        fetchedNanos = clockNanos.getAsLong();
+    }
+
+    /** Fetched messages get a step's time of their own. Or else each slow fetch would lead to only one of them. */
+    public boolean isFetchOver() {
+        return sliceBeganNanos - fetchedNanos >= STEP_NANOS;
+    }
+
+    /** Tells if it is too late for another fetch. */
     public boolean isStepOver() {
         return sliceBeganNanos - stepBeganNanos >= STEP_NANOS;
     }

@@ -33,7 +33,10 @@ class PermissionsTest {
     @Test
     void aDenialOfOneNameLeavesTheRestOfItsPrefixAndTheImpliedRight() {
         assertThat(topicsOfAnn(ACLS, false, "*"))
-                .containsExactly("TOPIC,pay,LITERAL,[DESCRIBE],[READ]", "TOPIC,pay,PREFIXED,[READ,DESCRIBE],[]", "TOPIC,*,LITERAL,[],[]");
+                .containsExactly(
+                        "TOPIC,pay,LITERAL,[DESCRIBE],[READ]",
+                        "TOPIC,pay,PREFIXED,[READ,DESCRIBE],[]",
+                        "TOPIC,*,LITERAL,[],[]");
     }
 
     @Test

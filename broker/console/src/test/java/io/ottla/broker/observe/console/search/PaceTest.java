@@ -3,11 +3,25 @@ package io.ottla.broker.observe.console.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rests of a search, in virtual time. */
 class PaceTest {
+    @Test
+    void theMessagesOfASlowFetchAreStillSearched() throws InterruptedException {
+        AtomicLong nowNanos = new AtomicLong();
+        Pace pace = new Pace(nowNanos::get, nowNanos::addAndGet);
+
+        nowNanos.addAndGet(3_000_000_000L);
+        pace.fetched();
+        pace.restIfDue();
+
+        assertThat(pace.isStepOver()).isTrue();
+        assertThat(pace.isFetchOver()).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {5_000, 10_000_000})
     void aStepEndsAfterASecondAndWorksForAtMostAFifthOfIt(long recordNanos) throws InterruptedException {

@@ -43,7 +43,18 @@ class WhereTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a = 1", "value.a", "value.a =", "value.a => 1", "value.a[0] = 1", "key = 'a'", "key = 1 or key = 2", "key = 1 and", "key = \"a"})
+    @ValueSource(
+            strings = {
+                "a = 1",
+                "value.a",
+                "value.a =",
+                "value.a => 1",
+                "value.a[0] = 1",
+                "key = 'a'",
+                "key = 1 or key = 2",
+                "key = 1 and",
+                "key = \"a"
+            })
     void aWrongConditionIsRefusedWithAnExample(String condition) {
         assertThatThrownBy(() -> Where.parse(condition)).hasMessageContaining("Write it like");
     }
