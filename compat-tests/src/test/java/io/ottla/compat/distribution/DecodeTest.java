@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class DecodeTest {
     }
 
     @Test
+    @Tag("long")
     void aRegisteredFileEncodesValuesUpToTheFirstMisfit() throws IOException {
         String registry = "localhost:" + FreePorts.pick();
         try (Target broker =
