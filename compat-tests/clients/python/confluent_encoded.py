@@ -52,7 +52,8 @@ def some(make: Callable[[], Any]) -> list[Any]:
 
 
 def place() -> dict[str, Any]:
-    return {"town": text(), "zip": whole(32)}
+    # The client refuses its own keys of up to five bytes, if a header names their schema.
+    return {"town": "Port " + text(), "zip": whole(32)}
 
 
 @cache
@@ -123,10 +124,10 @@ def by_client(records: list[Record]) -> None:
     settings = {"auto.register.schemas": False, "use.latest.version": True, "schema.id.serializer": header_schema_id_serializer}
     serializers = {}
     for part in FILES:
-        schema = registry.get_latest_version(f"{TOPIC}-{part}").schema
         if KIND == "proto":
             serializers[part] = ProtobufSerializer(classes()[part], registry, settings)
         else:
+            schema = registry.get_latest_version(f"{TOPIC}-{part}").schema
             serializers[part] = AvroSerializer(registry, schema, conf=settings) if KIND == "avsc" else JSONSerializer(schema, registry, conf=settings)
     producer = Producer({"bootstrap.servers": BOOTSTRAP})
     for record in records:
@@ -139,7 +140,7 @@ def by_client(records: list[Record]) -> None:
 @cache
 def deserializer(part: str) -> Any:
     if KIND == "proto":
-        return ProtobufDeserializer(classes()[part], {}, registry)
+        return ProtobufDeserializer(classes()[part], {}, SchemaRegistryClient({"url": REGISTRY}))
     return AvroDeserializer(registry) if KIND == "avsc" else JSONDeserializer(None, schema_registry_client=registry)
 
 
