@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,6 +116,26 @@ class DamagedBackupTest {
             var waiting = producer.send(new ProducerRecord<>("half", "new"));
             backup.succeed("restore", "--topic", "orders=half,other=whole");
             assertThat(waiting.get().offset()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void onlyAnUnfinishedTopicLosesAGroupsOtherOffset(@TempDir Path folder) throws Exception {
+        try (BackupSite own = new BackupSite(folder, Map.of("auto.create.topics.enable", "false"))) {
+            own.site.create("orders", Map.of());
+            own.site.send("orders", "a", "b");
+            own.site.commit("billing", "orders", new OffsetAndMetadata(1));
+            own.succeed("create");
+            own.delete("orders");
+            AutoCloseable mending = harm(own.objects("data").getFirst(), Harm.LOSS);
+            own.fail("restore");
+            mending.close();
+
+            for (long expected : List.of(1L, 9L)) {
+                own.site.commit("billing", "orders", new OffsetAndMetadata(9));
+                own.succeed("restore");
+                assertThat(own.site.committed("billing", "orders").offset()).isEqualTo(expected);
+            }
         }
     }
 }

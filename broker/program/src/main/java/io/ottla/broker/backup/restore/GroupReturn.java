@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Gives groups the saved offsets and settings that they lack. It never replaces one. */
+/**
+ * Gives groups their saved offsets, and the settings that they lack. In an unfinished topic, it replaces any other offset:
+ * that may be left from the deleted topic, and would skip records. In a finished one, it replaces none.
+ */
 final class GroupReturn {
     /** The offsets of one request become one batch, and each may have 4 KiB of metadata. */
     private static final int OFFSETS_OF_REQUEST_MAX = 200;
@@ -112,7 +115,8 @@ final class GroupReturn {
         List<GroupOffsets.Offset> lacking = new ArrayList<>();
         for (GroupOffsets.Offset offset : wanted) {
             long own = present.getOrDefault(idOf(offset), -1L);
-            if (own < 0) {
+            boolean isFinished = topics.get(offset.partition().topic()).isFinished();
+            if (isFinished ? own < 0 : own != offset.next()) {
                 lacking.add(offset);
             } else if (own != offset.next()) {
                 keptOwn.add(live.groupId());

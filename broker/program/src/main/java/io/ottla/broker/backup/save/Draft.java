@@ -93,7 +93,8 @@ final class Draft {
             indexes = new Repacking(store, writer, savedTopics()).run(indexes);
             repackedMs = run.timeMs();
         } catch (LastingException damage) {
-            List<Index> unused = writer.flush();
+            // Keeps the packs that were rewritten so far out of the point.
+            writer.flush();
             store.job().problem(damage.getMessage() + "; --full makes a point without it");
         }
     }
