@@ -143,6 +143,8 @@ class ResourceFilesTest {
                 List.of(topic("b c", ""), "Topic name is invalid"),
                 List.of(topic("b", "").replace("KafkaTopic", "kafkatopic"), "did you mean KafkaTopic?"),
                 List.of(topic("b", "").replace("/v1", "/v9"), "apiVersion cannot be"),
+                List.of("--- {kind: \uFF2B\uFF41\uFF46kaTopic}", "kind cannot be"),
+                List.of("--- {spec:\u00a0{}}", "no-break spaces"),
                 List.of(user("b\u200b"), "invisible character"),
                 List.of(user("b", "authorization: {type: simple}"), "lacks the field acls"),
                 List.of(user("b", "quotas: {producerByteRate: 1MB}"), "a number above 0"),

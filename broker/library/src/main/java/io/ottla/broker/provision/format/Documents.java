@@ -65,6 +65,9 @@ final class Documents {
             return new Documents(file, plain).all();
         } catch (MarkedYamlEngineException e) {
             String problem = QUOTATION.matcher(e.getProblem()).replaceFirst("");
+            if (plain.indexOf('\u00a0') >= 0) {
+                problem += " (the file has no-break spaces, which YAML takes for letters)";
+            }
             int line = lineOf(e.getProblemMark());
             int begin = e.getContextMark().isPresent() ? lineOf(e.getContextMark()) : line;
             throw new WrongDeclarationException(

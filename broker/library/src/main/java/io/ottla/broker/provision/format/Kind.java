@@ -21,7 +21,9 @@ enum Kind {
     static Optional<Kind> of(Field resource) {
         Field given = resource.get("kind");
         List<Kind> all = List.of(values());
-        if (Field.closest(given.text(), all.stream().map(Kind::word).toList()).isEmpty()) {
+        if (given.text().matches("\\w+")
+                && Field.closest(given.text(), all.stream().map(Kind::word).toList())
+                        .isEmpty()) {
             return Optional.empty();
         }
         Kind kind = given.oneOf(all, Kind::word);
