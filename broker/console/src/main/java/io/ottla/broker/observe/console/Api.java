@@ -4,6 +4,7 @@ import io.ottla.broker.observe.console.access.AccessPages;
 import io.ottla.broker.observe.console.action.Actions;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
@@ -352,7 +353,7 @@ final class Api {
     }
 
     /** Answers a POST. */
-    byte[] post(String path, String rawQuery, Body body) throws Exception {
+    byte[] post(String path, String rawQuery, Body body, Caller caller) throws Exception {
         Query query = Query.parse(rawQuery);
         Route route = Route.of(path, query);
         try {
@@ -360,8 +361,9 @@ final class Api {
                     ? registry.get()
                             .render(
                                     home,
-                                    sight -> change(route, query, body, Optional.of(new SchemaCheck(sight, clockMs))))
-                    : change(route, query, body, Optional.empty());
+                                    sight -> change(
+                                            route, query, body, caller, Optional.of(new SchemaCheck(sight, clockMs))))
+                    : change(route, query, body, caller, Optional.empty());
         } catch (RefusedLoginException e) {
             checkLogin();
             throw e;
@@ -370,7 +372,7 @@ final class Api {
         }
     }
 
-    private byte[] change(Route route, Query query, Body body, Optional<SchemaCheck> schemas)
+    private byte[] change(Route route, Query query, Body body, Caller caller, Optional<SchemaCheck> schemas)
             throws IOException, Refusal, InterruptedException {
         if (route.kind().equals("topics/NAME/messages")) {
             writes.require(Writes.MESSAGES);
@@ -378,15 +380,16 @@ final class Api {
                             new MessageSender(client, query, schemas).send(route.name(), body, clockMs.getAsLong()))
                     .toBytes();
         }
-        return asClient(client -> act(client, route, query, body)).toBytes();
+        return asClient(client -> act(client, route, query, body, caller)).toBytes();
     }
 
-    private JsonObject act(ClusterClient client, Route route, Query query, Body body) throws IOException, Refusal {
+    private JsonObject act(ClusterClient client, Route route, Query query, Body body, Caller caller)
+            throws IOException, Refusal {
         Actions actions = new Actions(client, writes, registry, policy);
         if (!query.flag("apply")) {
             return actions.preview(route, body);
         }
-        JsonObject done = actions.apply(route, body);
+        JsonObject done = actions.apply(route, body, caller);
         watch.hurry();
         checkups.forget();
         return done;

@@ -2,11 +2,14 @@ package io.ottla.broker.observe.console;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.web.Answers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -20,6 +23,12 @@ final class Browser {
     private static final long PATIENCE_S = 10;
 
     private Browser() {}
+
+    static Caller caller(HttpExchange exchange) {
+        return Caller.of(
+                exchange.getRemoteAddress(),
+                Objects.requireNonNullElse(exchange.getRequestHeaders().get("X-Forwarded-For"), List.of()));
+    }
 
     /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
     static Body body(HttpExchange exchange) throws Refusal {

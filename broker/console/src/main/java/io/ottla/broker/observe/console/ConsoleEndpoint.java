@@ -295,7 +295,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         String query = exchange.getRequestURI().getRawQuery();
         return switch (exchange.getRequestMethod()) {
             case "GET", "HEAD" -> api(exchange).get(path, query);
-            case "POST" -> api(exchange).post(path, query, Browser.body(exchange));
+            case "POST" -> api(exchange).post(path, query, Browser.body(exchange), Browser.caller(exchange));
             default -> throw new Refusal(405, "only GET and POST are answered");
         };
     }

@@ -4,8 +4,13 @@ import static io.ottla.broker.observe.console.ActionsTest.assertAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.access.AccessKeys;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -90,5 +95,33 @@ class AccessChangesTest {
         assertAnswer(user.preview("quotas", quota + "'NaN'}"), 400, "a number");
         user.change("quotas", quota + "null}");
         user.await("/api/quotas", "'found':0");
+    }
+
+    @Test
+    void anAclCannotBeReplacedByItself() throws Exception {
+        String both = (acl("add", "GROUP", "same") + acl("remove", "GROUP", "same")).replace("}{", ",");
+
+        assertAnswer(user.apply("acls", both), 400, "both added and removed");
+    }
+
+    @Test
+    void theAuditLogTellsWhereAChangeCameFrom() throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(user.console() + "/api/topics?apply"))
+                .header("X-Ottla-Console", "1")
+                .header("X-Forwarded-For", "192.0.2.7")
+                .header("X-Forwarded-For", "a\"b")
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        user.preview("topics", "{'name':'audited'}").body()))
+                .build();
+        String start = "{'user':'User:ANONYMOUS','address':'127.0.0.1','client':'ottla-console',"
+                + "'change':'console-request','forwardedFor':'192.0.2.7, a\\'b','at':'topics',";
+        try (LogLines log = new LogLines(AuditLine.LOGGER)) {
+            user.browser().send(request, HttpResponse.BodyHandlers.discarding());
+            user.browser().send(request, HttpResponse.BodyHandlers.discarding());
+
+            assertThat(log.everything().replace('"', '\''))
+                    .containsOnlyOnce(start + "'result':")
+                    .containsOnlyOnce(start + "'error':");
+        }
     }
 }

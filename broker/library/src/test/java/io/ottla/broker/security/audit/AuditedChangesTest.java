@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -240,6 +241,19 @@ class AuditedChangesTest {
                 "reader",
                 "'offsets-set','group':'h','topic':'t','from':{'0':1},'to':{'0':2}",
                 "'offsets-set','group':'h','topic':'t','from':{'0':4},'to':{'0':0}");
+    }
+
+    @Test
+    void aConsumerThatIsNamedLikeAToolDoesNotFloodTheLog() throws Exception {
+        try (Admin reader = connect("admin-service")) {
+            commit(reader, "i", LongStream.rangeClosed(1, 30).toArray());
+            commit(reader, "i", 0);
+        }
+
+        Await.until(() -> log.everything().contains("\"from\":{\"0\":30}"));
+        assertThat(log.lines())
+                .filteredOn(line -> line.contains("admin-service"))
+                .hasSize(21);
     }
 
     private static void commit(Admin client, String group, long... offsets) throws Exception {

@@ -6,7 +6,7 @@ import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.OffsetCommitResponse;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -18,8 +18,11 @@ final class OutsideCommits {
     /** A connection that commits for more groups copies offsets, as a mirror does. */
     private static final int GROUPS_MAX = 100;
 
-    /** The hashes of the ids, which may be long. The coordinators' shards add them. */
-    private final Set<Integer> groups = ConcurrentHashMap.newKeySet();
+    /** With more commits for one group, a client is a consumer even if it has a name such as {@code admin-service}. */
+    private static final int RESETS_MAX = 20;
+
+    /** The commits by the hash of the group's id, which may be long. The coordinators' shards count them. */
+    private final Map<Integer, Integer> groups = new ConcurrentHashMap<>();
 
     static OutsideCommits of(RequestContext context) {
         return context.connection().attachments().get(OutsideCommits.class, OutsideCommits::new);
@@ -27,9 +30,11 @@ final class OutsideCommits {
 
     /** Tells if the client seems to report its progress. */
     boolean isRoutine(RequestContext context, String groupId) {
-        boolean isRepeated = groups.size() >= GROUPS_MAX || groups.contains(groupId.hashCode());
+        int commits = groups.getOrDefault(groupId.hashCode(), 0);
+        boolean isRepeated = groups.size() >= GROUPS_MAX || commits > 0;
         return OwnCall.made(context)
                 || groupId.equals(BackupMark.GROUP)
+                || commits >= RESETS_MAX
                 || (isRepeated && !isAdminTool(context.clientId()));
     }
 
@@ -43,8 +48,8 @@ final class OutsideCommits {
         boolean isStored = response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.errorCode() == ErrorCode.NONE.code());
-        if (isStored && groups.size() < GROUPS_MAX) {
-            groups.add(groupId.hashCode());
+        if (isStored && (groups.size() < GROUPS_MAX || groups.containsKey(groupId.hashCode()))) {
+            groups.merge(groupId.hashCode(), 1, (before, one) -> Math.min(before + one, RESETS_MAX));
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Adds and removes ACLs. It adds first, so that a user whose ACL is replaced is never without one.
@@ -29,6 +30,10 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
             Edit edit = new Edit(aclsIn(fields, "add"), aclsIn(fields, "remove"));
             if (edit.added.isEmpty() && edit.removed.isEmpty()) {
                 throw Refusal.wrong("add or remove must have at least one ACL");
+            }
+            Set<Acl> kept = edit.added.stream().map(Acl::withCanonicalHost).collect(Collectors.toSet());
+            if (edit.removed.stream().map(Acl::withCanonicalHost).anyMatch(kept::contains)) {
+                throw Refusal.wrong("an ACL cannot be both added and removed");
             }
             return edit;
         }

@@ -1,6 +1,9 @@
 package io.ottla.broker.observe.console.action;
 
+import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
@@ -8,6 +11,8 @@ import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
@@ -29,20 +34,21 @@ public record Actions(
         return at(route).preview(Fields.of(wish)).put(APPLIED, false);
     }
 
-    public JsonObject apply(Route route, Body plan) throws IOException, Refusal {
+    public JsonObject apply(Route route, Body plan, Caller caller) throws IOException, Refusal {
         Action action = at(route);
         Fields fields = Fields.of(plan);
         try {
             JsonObject done = action.apply(fields);
             LOG.info("Changed in the console: {}", line(route, done));
+            audited(route, caller).with("result", done.toString()).write();
             return done.put(APPLIED, true);
         } catch (RefusedLoginException e) {
             throw e;
         } catch (Refusal e) {
-            logFailure(route, e);
+            logFailure(route, caller, e);
             throw e;
         } catch (IOException e) {
-            logFailure(route, e);
+            logFailure(route, caller, e);
             throw new IOException(e.getMessage() + ". The change may have been made: look before you try again", e);
         }
     }
@@ -73,10 +79,21 @@ public record Actions(
     }
 
     /** A change that fails may have been made in part, or after a timeout. Its plan is left out: it may hold a secret. */
-    private void logFailure(Route route, Exception failure) {
+    private void logFailure(Route route, Caller caller, Exception failure) {
+        audited(route, caller).with("error", failure.getMessage()).write();
         LOG.info(
                 "A change in the console ended with an error: {}",
                 line(route, new JsonObject().put("error", failure.getMessage())));
+    }
+
+    /** The node that decides a change sees only the console's address. This line adds that of the browser. */
+    private AuditLine audited(Route route, Caller caller) {
+        Session session =
+                client.home().login().orElse(null) instanceof PasswordLogin login ? login.session() : Session.ANONYMOUS;
+        return new Actor(session.principal().toString(), caller.address(), RequestErrors.CONSOLE_CLIENT_ID)
+                .did("console-request")
+                .with("forwardedFor", caller.forwardedFor())
+                .with("at", route.kind().replace("NAME", route.name()));
     }
 
     /** Returns JSON, in which no name can begin a new line. */
