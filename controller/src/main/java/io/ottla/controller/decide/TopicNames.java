@@ -30,6 +30,11 @@ public final class TopicNames {
         return INTERNAL.contains(name);
     }
 
+    /** True for the internal topics, and for the one in which Kafka lists remote segments. */
+    public static boolean isKeptByBrokers(String name) {
+        return isInternal(name) || name.equals("__remote_log_metadata");
+    }
+
     /** Checks the characters and length of {@code name}; empty when it is valid. */
     public static Optional<ApiError> validate(String name) {
         return problem(name)

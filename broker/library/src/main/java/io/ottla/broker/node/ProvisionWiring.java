@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -50,6 +49,7 @@ final class ProvisionWiring implements BrokerPart {
     private final NetworkWiring network;
     private final Optional<OtherBrokers> others;
     private final Declared declared;
+    private final Additions additions;
 
     /** Completes when readiness has no more reason to wait. */
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -67,6 +67,7 @@ final class ProvisionWiring implements BrokerPart {
         this.network = network;
         this.others = others;
         this.declared = ProvisionSettings.of(node.settings());
+        this.additions = new Additions(declared);
     }
 
     /** @param handlers these must forward nothing to another controller */
@@ -76,8 +77,7 @@ final class ProvisionWiring implements BrokerPart {
 
     /** The names that automatic creation must leave to this part for now. */
     Predicate<String> pendingNames() {
-        Set<String> names = plannedTopics().keySet();
-        return name -> !problems.isEmpty() && names.contains(name);
+        return additions::isPending;
     }
 
     /** With these, a topic that a client asks for after its deletion returns as it is declared. */
@@ -163,7 +163,7 @@ final class ProvisionWiring implements BrokerPart {
                 : new NodeClient(peers.get(), others.orElseThrow()::addressOf, PATIENCE_MS, waiting)
                         .preferring(node.id());
         List<Problem> before = problems;
-        problems = Additions.attempt(declared, brokers, isFatal);
+        problems = additions.attempt(brokers, isFatal);
         if (!problems.isEmpty() && !problems.equals(before) && !stopping.isDone()) {
             LOG.info("Not yet as declared: {}", shown(problems.getFirst()));
         }

@@ -14,14 +14,24 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds what a starting broker's settings declare, and its cluster lacks. Several brokers may do so at once. */
+/** Adds what a starting broker's settings declare, and its cluster lacks. Several brokers may do so at once. One thread at a time makes the attempts. */
 public final class Additions {
     private static final Logger LOG = LoggerFactory.getLogger(Additions.class);
 
     /** The place of a problem that concerns no single resource. */
     private static final String ALL = "the declared resources";
 
-    private Additions() {}
+    /** The resources that were never seen complete. A retry leaves the others alone, or it would undo an operator's deletions. */
+    private volatile Declared pending;
+
+    public Additions(Declared declared) {
+        this.pending = declared;
+    }
+
+    /** Tells if a topic is declared, and has yet to be created. For any thread. */
+    public boolean isPending(String topic) {
+        return pending.topics().stream().anyMatch(each -> each.name().equals(topic));
+    }
 
     /**
      * Makes one attempt. A resource with a problem does not hold up the others.
@@ -29,17 +39,16 @@ public final class Additions {
      * @param isFatal chooses the problems with which nothing at all is added
      * @return empty if the broker sees all that is declared
      */
-    public static List<Problem> attempt(Declared declared, BrokerCalls brokers, Predicate<Problem> isFatal) {
+    public List<Problem> attempt(BrokerCalls brokers, Predicate<Problem> isFatal) {
         try {
-            return add(declared, brokers, isFatal);
+            return add(brokers, isFatal);
         } catch (IOException e) {
             return List.of(new Problem(ALL, e.getMessage(), !(e instanceof UnreadableException)));
         }
     }
 
-    private static List<Problem> add(Declared declared, BrokerCalls brokers, Predicate<Problem> isFatal)
-            throws IOException {
-        Plan plan = plan(declared, brokers);
+    private List<Problem> add(BrokerCalls brokers, Predicate<Problem> isFatal) throws IOException {
+        Plan plan = plan(brokers);
         Map<Change, Problem> refused = Steps.check(brokers, plan.changes());
         List<Problem> problems = new ArrayList<>(plan.errors());
         problems.addAll(refused.values());
@@ -51,13 +60,17 @@ public final class Additions {
         }
         problems.addAll(
                 Steps.make(brokers, possible, made -> LOG.info("As declared: {}", LogText.printable(made.text()))));
-        if (problems.isEmpty() && !plan(declared, brokers).changes().isEmpty()) {
+        Plan rest = plan(brokers);
+        if (problems.isEmpty() && !rest.changes().isEmpty()) {
             problems.add(new Problem(ALL, "the changes have yet to reach this broker", true));
         }
         return problems;
     }
 
-    private static Plan plan(Declared declared, BrokerCalls brokers) throws IOException {
-        return Plan.toAdd(declared, new Survey(brokers).toAdd(declared));
+    private Plan plan(BrokerCalls brokers) throws IOException {
+        Declared wanted = pending;
+        Plan plan = Plan.toAdd(wanted, new Survey(brokers).toAdd(wanted));
+        pending = plan.unfinishedOf(wanted);
+        return plan;
     }
 }

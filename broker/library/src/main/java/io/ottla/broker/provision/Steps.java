@@ -6,12 +6,14 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Change.Stage;
 import io.ottla.broker.provision.plan.Edit;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ScramMechanism;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
@@ -141,9 +143,22 @@ public final class Steps {
                 var passwords = as(Change.SetPassword.class, stage)
                         .map(Change.SetPassword::password)
                         .toList();
-                yield validateOnly ? List.of() : inOrder(stage, Change::name, ScramCredentials.set(brokers, passwords));
+                yield validateOnly ? List.of() : set(passwords);
             }
         };
+    }
+
+    /** A request may name a user only once, so each mechanism has its own. */
+    private List<Reply<Void>> set(List<Password> passwords) throws IOException {
+        Map<Password, Reply<Void>> replies = new LinkedHashMap<>();
+        for (ScramMechanism mechanism : ScramMechanism.values()) {
+            List<Password> some = passwords.stream()
+                    .filter(each -> each.mechanism() == mechanism)
+                    .toList();
+            Map<String, Reply<Void>> byUser = ScramCredentials.set(brokers, some);
+            some.forEach(password -> replies.computeIfAbsent(password, each -> byUser.get(each.user())));
+        }
+        return inOrder(passwords, Function.identity(), replies);
     }
 
     private List<Reply<Void>> configure(List<Change.Configure> changes) throws IOException {

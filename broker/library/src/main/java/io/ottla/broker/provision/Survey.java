@@ -15,8 +15,10 @@ import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ScramMechanism;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -43,6 +45,7 @@ public final class Survey {
             "log.retention.hours",
             "log.retention.bytes",
             "log.cleaner.delete.retention.ms",
+            "log.cleaner.min.compaction.lag.ms",
             "log.cleanup.policy");
 
     private final BrokerCalls brokers;
@@ -72,7 +75,7 @@ public final class Survey {
     /** Reads all that an export holds. */
     public Found toExport() throws IOException {
         List<MetadataResponseTopic> topics = existing(Topics.all(brokers));
-        topics.removeIf(MetadataResponseTopic::isInternal);
+        topics.removeIf(topic -> topic.isInternal() || TopicNames.isKeptByBrokers(topic.name()));
         Reply<List<Acl>> acls = Acls.all(brokers);
         return new Found(
                 described(topics),
@@ -80,7 +83,7 @@ public final class Survey {
                 groups(configuredGroups()),
                 acls.error() == ErrorCode.SECURITY_DISABLED ? List.of() : valueOf(acls, "the ACLs"),
                 quotas(),
-                Set.of());
+                Map.of());
     }
 
     private Found withUsersAndGroups(Declared declared, Map<String, Found.Topic> topics, Map<String, String> defaults)
@@ -92,7 +95,7 @@ public final class Survey {
                 groups(declared.groups().stream().map(Declared.Group::name).toList()),
                 declared.hasAcls() ? acls() : List.of(),
                 users.stream().anyMatch(user -> user.quotas().isPresent()) ? quotas() : Map.of(),
-                users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Set.of());
+                users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Map.of());
     }
 
     private MetadataResponse metadataOf(Declared declared) throws IOException {
@@ -207,10 +210,8 @@ public final class Survey {
         return valueOf(Quotas.all(brokers), "the quotas");
     }
 
-    private Set<String> scramUsers() throws IOException {
-        var mechanisms = valueOf(ScramCredentials.all(brokers), "the users of SCRAM");
-        mechanisms.values().removeIf(ofUser -> !ofUser.contains(Declared.User.MECHANISM));
-        return mechanisms.keySet();
+    private Map<String, Set<ScramMechanism>> scramUsers() throws IOException {
+        return valueOf(ScramCredentials.all(brokers), "the users of SCRAM");
     }
 
     private static <T> T valueOf(Reply<T> reply, String what) throws IOException {

@@ -74,7 +74,7 @@ final class ModelCluster {
                 groups.put(resource.name(), own);
             }
         });
-        return new Found(topics, Map.of(), groups, List.copyOf(acls), quotas, Set.of());
+        return new Found(topics, Map.of(), groups, List.copyOf(acls), quotas, Map.of());
     }
 
     void make(Change change) {

@@ -5,6 +5,7 @@ import static io.ottla.broker.provision.Resources.topic;
 import static io.ottla.broker.provision.Resources.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.controller.access.Acl;
@@ -34,7 +35,7 @@ class PlanRulesTest {
                 .orElseThrow();
         var topics = Map.of("t", new Found.Topic(2, new TreeSet<>(Set.of(2)), own, DEFAULTS));
         return Plan.toMatch(
-                read(topic("t", spec)), new Found(topics, toldDefaults, Map.of(), List.of(), Map.of(), Set.of()));
+                read(topic("t", spec)), new Found(topics, toldDefaults, Map.of(), List.of(), Map.of(), Map.of()));
     }
 
     @ParameterizedTest
@@ -106,7 +107,8 @@ class PlanRulesTest {
     @Test
     void onlyANewUserNeedsAPassword() {
         String login = "authentication: {type: scram-sha-512}";
-        Found found = new Found(Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Set.of("old"));
+        Found found = new Found(
+                Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Map.of("old", Set.of(Declared.User.MECHANISM)));
 
         Plan plan = Plan.toMatch(read(user("old", login) + user("fresh", login)), found);
 
@@ -123,7 +125,7 @@ class PlanRulesTest {
                 .acls()
                 .orElseThrow();
 
-        assertThat(Plan.toMatch(read(user), new Found(Map.of(), Map.of(), Map.of(), acls, Map.of(), Set.of()))
+        assertThat(Plan.toMatch(read(user), new Found(Map.of(), Map.of(), Map.of(), acls, Map.of(), Map.of()))
                         .changes())
                 .isEmpty();
     }

@@ -12,15 +12,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Quotas;
+import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ScramMechanism;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -192,5 +197,40 @@ class ApplyProgramTest {
             admin.applyWith(0, user("shop", "authorization: {acls: []}"));
             assertThatThrownBy(() -> producer.send(order).get()).hasMessageContaining("TopicAuthorizationException");
         }
+    }
+
+    @Test
+    void aNewPasswordAlsoReplacesThatOfTheOtherMechanism() throws Exception {
+        for (ScramMechanism mechanism : ScramMechanism.values()) {
+            var former = new ScramCredentials.Password("shop", mechanism, "former");
+            admin.ask(brokers -> ScramCredentials.set(brokers, List.of(former)));
+        }
+
+        try (LogLines log = new LogLines(AuditLine.LOGGER)) {
+            admin.applyWith(0, user("shop", SCRAM) + user("fresh", SCRAM) + secret("hush"));
+
+            assertThat(log.everything().replace('"', '\''))
+                    .contains("'shop','mechanism':'SCRAM-SHA-256'", "'shop','mechanism':'SCRAM-SHA-512'")
+                    .doesNotContain("'fresh','mechanism':'SCRAM-SHA-256'");
+        }
+    }
+
+    @Test
+    void anEarlierCompactionNeedsForce() {
+        admin.applyWith(0, topic("prices", "config: {cleanup.policy: compact}"));
+        admin.applyWith(0, topic("prices", "config: {cleanup.policy: compact, min.compaction.lag.ms: 9000}"));
+
+        assertThat(admin.applyWith(1, topic("prices", "config: {cleanup.policy: compact}")))
+                .contains("min.compaction.lag.ms goes from 9000 to 0");
+    }
+
+    @Test
+    void kafkasListOfRemoteSegmentsIsNeitherExportedNorApplied() throws IOException {
+        var segments = new Topics.NewTopic("__remote_log_metadata", 1, 1, Map.of());
+        admin.ask(brokers -> Topics.create(brokers, segments.request(60_000)));
+
+        assertThat(admin.export().out()).isEmpty();
+        assertThat(admin.applyWith(0, topic("orders", "") + topic(segments.name(), "partitions: 2"), "--force"))
+                .contains("is skipped", "Made 1 change.");
     }
 }

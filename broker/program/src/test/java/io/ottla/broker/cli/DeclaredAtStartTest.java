@@ -226,4 +226,32 @@ class DeclaredAtStartTest {
             }
         }
     }
+
+    @Test
+    void aRevokedRightStaysAwayWhileAnotherResourceIsMissing() throws Exception {
+        Ottla.start(declaring(onlyController(), fileWith(SHOP)).build()).close();
+        Settings settings = declaring(onlyController(), fileWith(SHOP + topic("wide", "replicas: 2")))
+                .build();
+        var starting = meanwhile(() -> Ottla.start(settings));
+
+        admin.applyWith(0, user("shop", "authorization: {acls: []}"), "--wait");
+
+        try (Ottla second = startSecondBroker()) {
+            starting.get();
+            assertThat(admin.export().out()).contains("wide").doesNotContain("Write");
+        } finally {
+            starting.get().close();
+        }
+    }
+
+    @Test
+    void aRefusedTopicDoesNotHoldUpTheAutomaticCreationOfOthers() throws Exception {
+        var variable = KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", "huge:20000,small:2"));
+        try (Ottla node = Ottla.start(single().given(variable).build())) {
+            var id = firstAnswer("small").topicId();
+            DeclaringUser.at(node).ask(brokers -> Topics.delete(brokers, id, 60_000));
+
+            assertThat(firstAnswer("small").partitions()).hasSize(2);
+        }
+    }
 }

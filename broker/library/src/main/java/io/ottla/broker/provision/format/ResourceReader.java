@@ -82,7 +82,7 @@ final class ResourceReader {
         Field spec = resource.get("spec").only("topicName", "partitions", "replicas", "config");
         Field named = spec.find("topicName").orElseGet(() -> nameOf(resource));
         String name = TopicList.checkedName(named.place(), named.name());
-        if (TopicNames.isInternal(name)) {
+        if (TopicNames.isKeptByBrokers(name)) {
             // Older operators of Strimzi have made resources for these topics, too.
             skip(resource, "the brokers keep " + name + " themselves");
             return Optional.empty();

@@ -39,7 +39,7 @@ public final class TopicList {
             throw new WrongDeclarationException(place, LogText.quoted(entry) + " is not " + FORM);
         }
         String name = checkedName(place, parts.group(1));
-        if (TopicNames.isInternal(name)) {
+        if (TopicNames.isKeptByBrokers(name)) {
             throw new WrongDeclarationException(place, "the brokers create " + name + " themselves");
         }
         var config = Optional.ofNullable(parts.group(4)).map(policy -> Map.of("cleanup.policy", policy));

@@ -158,7 +158,10 @@ public sealed interface Change {
 
         @Override
         public String text() {
-            return "set the password of " + name() + (isFirst ? "" : " again");
+            return "set the password of " + name() + (isFirst ? "" : " again")
+                    + (password.mechanism() == Declared.User.MECHANISM
+                            ? ""
+                            : " for " + password.mechanism().saslName());
         }
     }
 }

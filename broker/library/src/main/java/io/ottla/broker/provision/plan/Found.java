@@ -3,6 +3,7 @@ package io.ottla.broker.provision.plan;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
+import io.ottla.controller.image.ScramMechanism;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.SortedSet;
  *
  * @param topicDefaults the values of {@link #GUARDED_KEYS} for a topic without its own; empty if they are unknown
  * @param groups the own settings of each group
- * @param scramUsers the users that have a password for {@link Declared.User#MECHANISM}
+ * @param scramUsers the mechanisms for which each user has a password
  */
 public record Found(
         Map<String, Topic> topics,
@@ -22,10 +23,14 @@ public record Found(
         Map<String, Map<String, String>> groups,
         List<Acl> acls,
         Map<Entity, Map<String, Double>> quotas,
-        Set<String> scramUsers) {
+        Map<String, Set<ScramMechanism>> scramUsers) {
     /** The keys of topics whose change may delete records, and whose defaults differ between clusters. */
     public static final List<String> GUARDED_KEYS = List.of(
-            TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES, TopicKeys.DELETE_RETENTION_MS, TopicKeys.CLEANUP_POLICY);
+            TopicKeys.RETENTION_MS,
+            TopicKeys.RETENTION_BYTES,
+            TopicKeys.DELETE_RETENTION_MS,
+            TopicKeys.COMPACTION_LAG_MS,
+            TopicKeys.CLEANUP_POLICY);
 
     /**
      * @param replicas the numbers of replicas that its partitions have, once the running moves have ended

@@ -1,9 +1,11 @@
 package io.ottla.broker.provision.plan;
 
 import io.ottla.broker.peer.client.Quotas;
+import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ScramMechanism;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -132,7 +134,11 @@ final class Planner {
     }
 
     private void planPassword(Declared.User user) {
-        boolean isFirst = !found.scramUsers().contains(user.name());
+        Set<ScramMechanism> present = found.scramUsers().getOrDefault(user.name(), Set.of());
+        if (reach == Reach.MATCH) {
+            user.password().ifPresent(password -> planOtherMechanisms(user, password, present));
+        }
+        boolean isFirst = !present.contains(Declared.User.MECHANISM);
         if (user.password().isPresent() && (isFirst || reach == Reach.MATCH)) {
             changes.add(new Change.SetPassword(user.place(), user.password().get(), isFirst));
         } else if (user.usesScram() && isFirst) {
@@ -140,6 +146,16 @@ final class Planner {
                     user.place(),
                     "the new user " + user.name()
                             + " needs a password; name one in authentication.password.valueFrom.secretKeyRef"));
+        }
+    }
+
+    /** The former password would otherwise stay valid for them. */
+    private void planOtherMechanisms(Declared.User user, Password password, Set<ScramMechanism> present) {
+        for (ScramMechanism other : present) {
+            if (other != password.mechanism()) {
+                changes.add(
+                        new Change.SetPassword(user.place(), new Password(user.name(), other, password.text()), false));
+            }
         }
     }
 

@@ -13,6 +13,7 @@ final class TopicKeys {
     static final String RETENTION_MS = "retention.ms";
     static final String RETENTION_BYTES = "retention.bytes";
     static final String DELETE_RETENTION_MS = "delete.retention.ms";
+    static final String COMPACTION_LAG_MS = "min.compaction.lag.ms";
     static final String CLEANUP_POLICY = "cleanup.policy";
 
     private TopicKeys() {}
@@ -32,7 +33,7 @@ final class TopicKeys {
     static Optional<String> harm(String key, Optional<String> before, Optional<String> after) {
         String change = key + " goes from " + shown(before) + " to " + shown(after);
         return switch (key) {
-            case RETENTION_MS, RETENTION_BYTES, DELETE_RETENTION_MS ->
+            case RETENTION_MS, RETENTION_BYTES, DELETE_RETENTION_MS, COMPACTION_LAG_MS ->
                 onlyIf(
                         after.map(TopicKeys::limit).orElse(0L)
                                 < before.map(TopicKeys::limit).orElse(Long.MAX_VALUE),

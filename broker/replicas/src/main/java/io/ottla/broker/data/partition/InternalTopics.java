@@ -12,7 +12,7 @@ public final class InternalTopics {
 
     /** False for these topics, and for the one in which Kafka lists remote segments. */
     static boolean mayBeTiered(String topic) {
-        return !contains(topic) && !topic.equals("__remote_log_metadata");
+        return !TopicNames.isKeptByBrokers(topic);
     }
 
     public static boolean contains(String topic) {
