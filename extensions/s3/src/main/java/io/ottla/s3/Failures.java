@@ -133,7 +133,7 @@ record Failures(S3Settings settings, Routes routes) {
     }
 
     private String checkLogin(String key) {
-        return settings.text(key).isPresent() ? check(key) : "check the credentials in the broker's environment";
+        return settings.text(key).isPresent() ? check(key) : "check the credentials in this process's environment";
     }
 
     private static String checkAddress() {

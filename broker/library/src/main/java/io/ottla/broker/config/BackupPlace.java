@@ -35,6 +35,10 @@ public record BackupPlace(StoreSettings store, String prefix) {
         if (NO_FOLDER.matcher(path).matches()) {
             throw new SettingsException("--path needs a folder without ~ or quotes, or s3://bucket/prefix");
         }
+        if (storeConfig.isPresent()) {
+            throw new SettingsException(
+                    "--store-config is for a bucket, but --path names a folder; begin it with s3://");
+        }
         return new BackupPlace(new StoreSettings.Folder(StorageSettings.absolute("--path", path)), "");
     }
 

@@ -169,7 +169,12 @@ final class BackupOptions {
     static long timeMs(String text) {
         try {
             var format = DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneOffset.UTC);
-            return format.parse(text.strip().replace(' ', 'T'), Instant::from).toEpochMilli();
+            // Logs and 'date' write blanks, UTC for Z, and offsets without a colon.
+            String iso = text.strip()
+                    .replaceFirst("^([\\d-]+) +", "$1T")
+                    .replaceFirst(" *UTC$", "Z")
+                    .replaceFirst(" *([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+            return format.parse(iso, Instant::from).toEpochMilli();
         } catch (DateTimeException | ArithmeticException wrong) {
             throw new TypeConversionException(
                     "'" + text + "' is no time such as 2026-03-01T14:30:00Z or 2026-03-01T15:30+01:00");

@@ -25,6 +25,7 @@ class BackupOptionsTest {
                 "backup list | --path",
                 "backup list --path gs://b | needs a folder",
                 "backup list --path ~/b | needs a folder",
+                "backup list --path b/p --store-config s | begin it with s3://",
                 "backup create --path b --every 5 | no duration",
                 "backup create --path b --keep-within 0d | no duration",
                 "backup create --path b --every 5m --full | single run",
@@ -46,6 +47,9 @@ class BackupOptionsTest {
         assertThat(BackupOptions.durationMs("1d1h1m1s1ms")).isEqualTo(90_061_001);
         assertThat(BackupOptions.timeMs("1970-01-01 00:01")).isEqualTo(60_000);
         assertThat(BackupOptions.timeMs("1970-01-01T01:00:00.007+01:00")).isEqualTo(7);
+        assertThat(BackupOptions.timeMs("1970-01-01 00:00:01 UTC")).isEqualTo(1_000);
+        assertThat(BackupOptions.timeMs("1970-01-01 01:00:01 +01:00")).isEqualTo(1_000);
+        assertThat(BackupOptions.timeMs("1969-12-31T18:30:01-0530")).isEqualTo(1_000);
     }
 
     @Test
