@@ -88,6 +88,7 @@ GROUPS = [
     Group("folders", "compat.formats.* compat.disk.* compat.crash.* compat.budget.*"),
     Group("tools", "compat.tools.*"),
     Group("bucket", "compat.tier.* ottla.s3.*"),
+    Group("backups", "compat.backup.*"),
     Group("distribution", "compat.distribution.* compat.demo.*"),
     Group("clients", "ottla.compat.*"),
     Group("simulated-nodes", "node.simulation.*", places=BACKGROUND),

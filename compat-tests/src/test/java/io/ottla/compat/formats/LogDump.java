@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs {@code kafka-dump-log} on files, and returns its output. Fails if the tool finds an error in a file. */
-final class LogDump {
+public final class LogDump {
     private static final String TOOL = "org.apache.kafka.tools.DumpLogSegments";
 
     /** The tool's messages about errors in files. */
@@ -26,7 +26,7 @@ final class LogDump {
     private LogDump() {}
 
     /** All records of some segments, decompressed. */
-    static List<String> records(List<Path> segments) {
+    public static List<String> records(List<Path> segments) {
         return dump(segments, "--deep-iteration", "--print-data-log");
     }
 
