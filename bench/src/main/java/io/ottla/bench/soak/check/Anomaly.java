@@ -23,6 +23,7 @@ public record Anomaly(Kind kind, String text, List<Long> lines) {
         SHARE_RECORD_REDELIVERED,
         KEY_OUT_OF_ORDER,
         SCHEMA_CHANGED,
+        BAD_BACKUP,
         NO_PROGRESS,
         NODE_DIED,
         GROWTH,

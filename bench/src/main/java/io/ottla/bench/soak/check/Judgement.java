@@ -20,6 +20,7 @@ public record Judgement(Findings findings, List<Trend> trends) {
                 new ShareCheck(facts, findings),
                 new KeyOrderCheck(facts, findings),
                 new SchemaCheck(findings),
+                new BackupCheck(facts, findings),
                 new ProgressCheck(facts, findings),
                 growth);
         history.replay(entry -> checks.forEach(check -> check.see(entry)));

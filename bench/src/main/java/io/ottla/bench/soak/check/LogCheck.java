@@ -12,7 +12,7 @@ import java.util.Map;
 /** Each reader gets the owed records in the order of their offsets, until they expire. Each writer's order is kept. */
 final class LogCheck implements Check {
     /** A record gets its timestamp by the time of day, while the history has a steady clock. */
-    private static final long CLOCKS_DIFFER_MS = 1_000;
+    static final long CLOCKS_DIFFER_MS = 1_000;
 
     private record Reader(String client, String log) {}
 

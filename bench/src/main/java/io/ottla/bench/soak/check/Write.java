@@ -30,7 +30,12 @@ final class Write {
 
     /** Tells if readers have to get the record. */
     boolean isOwed() {
-        return transaction == null ? placedLine > 0 : transaction.proofLine() > 0;
+        return owedLine() > 0;
+    }
+
+    /** The line from which the record is owed. */
+    long owedLine() {
+        return transaction == null ? placedLine : transaction.proofLine();
     }
 
     /** Tells if a reader is allowed to get the record at this line. */

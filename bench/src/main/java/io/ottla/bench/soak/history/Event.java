@@ -67,6 +67,17 @@ public sealed interface Event {
     /** All records of a compacted log, at least up to {@code end}. They were read quickly, and from one leader. */
     record Scanned(String log, long end, List<Long> offsets, List<Long> ids) implements Records {}
 
+    /**
+     * All records of a log, as a complete point of the backup has brought them back.
+     *
+     * @param agedMs the time for which deletions went on after the point: during its run, and since the restore began
+     */
+    record Restored(String log, long pointEpochMs, long agedMs, List<Long> offsets, List<Long> ids)
+            implements Records {}
+
+    /** A command of the backup has failed where no fault excuses it. */
+    record BackupFailed(String reason) implements Event {}
+
     /** A member of a share group has got records. */
     record Delivered(String client, String group, String log, List<Long> offsets, List<Long> ids) implements Records {}
 

@@ -36,7 +36,7 @@ public final class Load implements AutoCloseable {
     }
 
     /**
-     * Ends the writers, lets the groups catch up, and reads all logs to their ends.
+     * Ends the writers, lets the groups catch up, reads all logs to their ends, and lets the workloads finish.
      *
      * @throws IllegalStateException if a step takes minutes
      */
@@ -51,6 +51,7 @@ public final class Load implements AutoCloseable {
         end(application -> true);
         new Auditor(stage).sweepFinally(LAST_CLIENT);
         stage.note(new Drained());
+        applications.forEach(application -> application.workload().finish());
     }
 
     private void end(Predicate<Application> which) {

@@ -4,4 +4,7 @@ package io.ottla.bench.soak.load;
 interface Workload {
     /** Makes clients, works while the life goes on, and closes them. After an exception, a new life begins. */
     void live(Life life) throws Exception;
+
+    /** Does the last work of an application, once the faults and all lives have ended. */
+    default void finish() {}
 }

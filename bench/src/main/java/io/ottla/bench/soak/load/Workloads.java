@@ -25,6 +25,7 @@ final class Workloads {
                         Application.one("auditor", new Auditor(stage)),
                         Application.one("schemas", new SchemaUser(stage, registries)),
                         Application.one("mirror", new MirrorReader(stage, secondSite)),
+                        Application.one("backup", new BackupTaker(stage)),
                         Application.one("mover", new Mover(stage)),
                         Application.one("passing", new PassingTopics(stage)))
                 .flatMap(List::stream)
