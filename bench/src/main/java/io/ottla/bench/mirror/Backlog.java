@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** A Kafka with a topic full of records, which each turn copies from its start. */
 final class Backlog implements AutoCloseable {
     static final String TOPIC = "backlog";
-    static final int RECORDS = 1_500_000;
+    static final int RECORDS = Integer.getInteger("backlog.records", 1_500_000);
     static final int RECORD_BYTES = 1_000;
 
     private static final int PARTITIONS = 6;

@@ -22,6 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Copies one backlog by Ottla's mirror, and by MirrorMaker 2 into Kafka. Also times a planned promotion. */
 public final class MirrorCosts {
+    static final String RATE = "rate, MB/s";
+
     /** The first third of the records warms the processes up. */
     private static final int WARM_RECORDS = Backlog.RECORDS / 3;
 
@@ -29,7 +31,7 @@ public final class MirrorCosts {
 
     private final Backlog source;
 
-    private MirrorCosts(Backlog source) {
+    MirrorCosts(Backlog source) {
         this.source = source;
     }
 
@@ -42,7 +44,7 @@ public final class MirrorCosts {
         TemporaryFolders.delete(List.of(folder));
     }
 
-    private void turn(TargetKind kind, Path folder, Figures figures) throws IOException, InterruptedException {
+    void turn(TargetKind kind, Path folder, Figures figures) throws IOException, InterruptedException {
         TargetSettings settings =
                 TargetSettings.in(folder).with(ReferenceJvm.STOCK).with("auto.create.topics.enable", "false");
         if (kind == TargetKind.OTTLA) {
@@ -76,7 +78,7 @@ public final class MirrorCosts {
             double seconds = (System.nanoTime() - begunNs) / 1e9;
             ProcessUsage after = ProcessUsage.of(pids);
             figures.add("CPU of target and copier, ms/MB", target.kind(), (after.cpuMs() - cpuMs) / megabytes);
-            figures.add("rate, MB/s", target.kind(), megabytes / seconds);
+            figures.add(RATE, target.kind(), megabytes / seconds);
             figures.add("resident memory, MiB", target.kind(), after.residentKib() / 1024.0);
         }
     }

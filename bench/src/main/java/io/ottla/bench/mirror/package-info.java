@@ -1,2 +1,2 @@
-/** Compares Ottla's mirrors with MirrorMaker 2 into Kafka. */
+/** Compares Ottla's mirrors and backups with MirrorMaker 2 into Kafka. */
 package io.ottla.bench.mirror;

@@ -27,6 +27,10 @@ public final class Figures {
         add(name + ", withheld by the host, %", kind, share * 100);
     }
 
+    public double medianOf(String name, TargetKind kind) {
+        return median(values.get(name).get(kind));
+    }
+
     /** A table of the medians, with the ratio of Ottla to Kafka. A cell without values is empty. */
     public String table() {
         StringBuilder table = new StringBuilder("| measure | Ottla | Kafka | ratio |\n|---|---|---|---|\n");
