@@ -6,6 +6,7 @@ import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import java.time.Duration;
@@ -28,6 +29,11 @@ class ParsedHeapTest {
         @Override
         public String type() {
             return "AVRO";
+        }
+
+        @Override
+        public Outline outlineOf(String text) {
+            return new WordsFormat().outlineOf(text);
         }
 
         @Override
