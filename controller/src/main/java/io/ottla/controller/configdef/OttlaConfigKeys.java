@@ -1,6 +1,8 @@
 package io.ottla.controller.configdef;
 
+import io.ottla.controller.image.ConfigResource;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The keys of topics and groups that Kafka lacks. They are internal, so DescribeConfigs shows them only where they are set. */
 public final class OttlaConfigKeys {
@@ -44,6 +46,16 @@ public final class OttlaConfigKeys {
     public static boolean validates(ConfigValues topic) {
         return !topic.text(KEY_VALIDATION).equals(NO_VALIDATION)
                 || !topic.text(VALUE_VALIDATION).equals(NO_VALIDATION);
+    }
+
+    /** Returns the keys that users set by hand on such a resource. Those of mirrors have their own command. */
+    public static List<ConfigKey> setByUsers(ConfigResource.Type type) {
+        if (type == ConfigResource.Type.TOPIC) {
+            return Stream.of(ofTopic())
+                    .filter(key -> !key.name().startsWith(OF_MIRRORS))
+                    .toList();
+        }
+        return type == ConfigResource.Type.GROUP ? List.of(ofGroup()) : List.of();
     }
 
     static ConfigKey[] ofTopic() {

@@ -58,6 +58,27 @@ class TopicChangesTest {
         assertAnswer(user.preview(emptying, "{}"), 422, key + "=" + value);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "topics, ottla.deletion.protection.enabled, false, true",
+        "topics, ottla.delivery.delay.ms, 0, 500",
+        "groups, ottla.share.order, none, key"
+    })
+    void aKeyThatKafkaLacksIsSetForTheFirstTime(String kind, String key, String before, String value) throws Exception {
+        user.createTopic(key, 1);
+        String settings = kind + "/" + key + "/settings";
+        assertThat(user.get("/api/" + settings + "?changeable").body())
+                .contains(key)
+                .doesNotContain("ottla.mirror.");
+        assertThat(user.get("/api/" + settings).body()).doesNotContain(key);
+
+        String setting = "'name':'" + key + "','value':'" + value + "'";
+        String plan = user.preview(settings, "{" + setting + "}").body();
+
+        assertAnswer(user.apply(settings, plan), 200, "'before':'" + before + "'");
+        user.await("/api/" + settings, setting);
+    }
+
     @Test
     void partitionsAreAddedOnce() throws Exception {
         user.createTopic("narrow", 2);

@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -73,6 +74,9 @@ public record Configured(ConfigResource resource, String title) {
             throw Refusal.of(404, title, Reply.of(answer.error().code(), null));
         }
         answer.value().entries().forEach(config -> settings.put(config.name(), Setting.of(config)));
+        // The answer has Ottla's own keys only where they are set.
+        OttlaConfigKeys.setByUsers(resource.type())
+                .forEach(key -> settings.putIfAbsent(key.name(), Setting.defaultOf(key)));
         return settings;
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console.setting;
 
+import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
@@ -46,6 +47,10 @@ public record Setting(
                 .map(synonym -> synonym.name() + "=" + synonym.value())
                 .orElse(null);
         return new Setting(config.name(), config.value(), source, isDefault, false, config.readOnly(), inherited);
+    }
+
+    static Setting defaultOf(ConfigKey key) {
+        return new Setting(key.name(), key.defaultText(), DEFAULT, true, false, false, null);
     }
 
     Setting unset() {
