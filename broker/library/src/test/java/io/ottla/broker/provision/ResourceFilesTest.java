@@ -120,6 +120,7 @@ class ResourceFilesTest {
                 folder.resolve("c.yaml"),
                 topic("__consumer_offsets", "") + topic("c, annotations: {strimzi.io/managed: 'false'}", ""));
         Files.writeString(folder.resolve(".hidden.yaml"), "[");
+        Files.writeString(folder.resolve("kustomization.yaml"), "resources: [c.yaml]");
         Files.writeString(Files.createDirectory(folder.resolve("logins")).resolve("shop"), "\uFEFF pass \r\n");
         List<String> skipped = new ArrayList<>();
 

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 
 /** Collects the documents of several files, and then reads them together. Each method may throw a {@link WrongDeclarationException}. */
 public final class ResourceFiles {
-    /** Hidden files are those of editors, and the inner folders of Kubernetes' volumes. */
-    private static final Pattern OF_RESOURCES = Pattern.compile("(?i)[^.].*\\.(?:yaml|yml|json)");
+    /** Hidden files are those of editors, and the inner folders of Kubernetes' volumes. Kustomize's own file needs no kind. */
+    private static final Pattern OF_RESOURCES =
+            Pattern.compile("(?i)(?!kustomization\\.ya?ml$)[^.].*\\.(?:yaml|yml|json)");
 
     private final List<Field> documents = new ArrayList<>();
 
