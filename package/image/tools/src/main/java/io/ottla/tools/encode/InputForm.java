@@ -69,6 +69,22 @@ record InputForm(Shape shape, Optional<String> keySeparator, Optional<String> nu
         return record.map(RecordJson::draft).orElseGet(() -> Draft.of(Draft.Bytes.NULL, typed(text)));
     }
 
+    /** Returns the end of the message about a text that does not fit its schema; empty unless its form may be the cause. */
+    static String adviceFor(Draft.Text misfit) {
+        boolean isInRecord = !misfit.plain().equals(Optional.of(misfit.json()));
+        String json = misfit.json().strip();
+        if (isInRecord) {
+            return "";
+        }
+        if (RecordJson.of(json).filter(RecordJson::hasFormOfRecord).isPresent()) {
+            return "; if this is a whole record, add --input records";
+        }
+        if (json.startsWith("[")) {
+            return "; if this is a list of records, pass it through jq '.[]'";
+        }
+        return json.matches("(?!(?:true|false|null)$)\\p{L}.*") ? "; in JSON, a text needs double quotes" : "";
+    }
+
     private Draft.Content typed(String text) {
         return nullMarker.equals(Optional.of(text))
                 ? Draft.Bytes.NULL

@@ -84,8 +84,8 @@ final class RecordEncoder {
         try {
             return chosen.encoder().encode(text.json(), text.types());
         } catch (UnencodableException misfit) {
-            throw new FailedException(
-                    "the " + part.field() + " does not fit " + chosen.title() + ": " + misfit.getMessage());
+            throw new FailedException("the " + part.field() + " does not fit " + chosen.title() + ": "
+                    + misfit.getMessage() + InputForm.adviceFor(text));
         }
     }
 

@@ -37,6 +37,10 @@ record RecordJson(Map<String, String> members) {
                 && members.keySet().stream().allMatch(RecordJson::isField);
     }
 
+    boolean hasFormOfRecord() {
+        return members.containsKey("value") && members.keySet().stream().allMatch(RecordJson::isField);
+    }
+
     private static boolean isField(String name) {
         return ALWAYS_PRINTED.contains(name) || OF_PART.matcher(name).matches();
     }

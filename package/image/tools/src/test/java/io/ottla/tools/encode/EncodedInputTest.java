@@ -135,6 +135,20 @@ class EncodedInputTest {
                 .hasMessageEndingWith("(records written: 1)");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        false | {'key':'a','value':{}} | add --input records
+        false | [ {'fields':['id']} ]  | jq '.[]'
+        true  | a:{'fields':['id']}    | a text needs double quotes
+        false | {'fields':[],'value':1} | the field id is missing
+        """)
+    void aUsualMistakeOfFormGetsItsRemedy(String hasKeys, String input, String ending) {
+        ofReader.putAll(Map.of("parse.key", hasKeys, "key.separator", ":"));
+
+        assertThatThrownBy(() -> send("orders", input, "--key-subject", "other"))
+                .hasMessageEndingWith(ending + " (records written: 0)");
+    }
+
     @Test
     void aValueIsNeverSentAsTextForLackOfASubject() {
         assertThatThrownBy(() -> send("ordres", VALUE)).hasMessageContaining("no subject 'ordres-value'");
