@@ -61,6 +61,7 @@ public final class RegistryClient {
     private final Duration timeout;
     private final Duration pause;
     private final Set<URI> challengers = new HashSet<>();
+    private boolean isFound;
 
     /** @param timeout the longest silence of a server. A connection gets half of it */
     RegistryClient(RegistrySettings settings, Duration timeout, Duration pause) {
@@ -91,6 +92,7 @@ public final class RegistryClient {
             throw new RegistryException(servers.getFirst() + " is no schema registry: /schemas/types has "
                     + (answer.isOk() ? "no list" : answer.reason()) + ". Name one by --schema-registry URL");
         }
+        isFound = true;
     }
 
     /**
@@ -121,8 +123,12 @@ public final class RegistryClient {
                 Collections.rotate(servers, -1);
             }
         }
-        throw new RegistryException("no schema registry answers at " + String.join(", ", failures.values())
-                + ". Start one, or name it by --schema-registry URL");
+        String places = String.join(", ", failures.values());
+        throw new RegistryException(
+                isFound
+                        ? "the schema registry fails at " + places
+                        : "no schema registry answers at " + places
+                                + ". Start one, or name it by --schema-registry URL");
     }
 
     private static String reasonOf(IOException failure) {

@@ -73,6 +73,16 @@ class RegistryClientTest {
     }
 
     @Test
+    void aRegistryThatFailsLaterIsNotTakenForMissing() {
+        registry.answer("/subjects", 500, "{}");
+        RegistryClient client = FakeRegistry.client(registry.url(), Map.of());
+        client.check();
+
+        assertThatThrownBy(() -> client.get("/subjects"))
+                .hasMessage("the schema registry fails at " + registry.url() + " (status 500)");
+    }
+
+    @Test
     void anotherServiceIsNamed() {
         registry.answer("/schemas/types", 200, "<html>");
 
