@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * @param isCopiedAnew true if the records before {@code offset} cannot stay either; the exclamation mark
  */
 public record Fork(long offset, long ownOffsets, boolean isCopiedAnew) {
+    /** The key's value after a promotion has cancelled the reversal. Any offset may mean another record at the source. */
+    public static final String UNKNOWN = "unknown";
+
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18})(?:\\+(\\d{1,18}))?(!)?");
 
     /** Returns none unless the whole text is valid. */

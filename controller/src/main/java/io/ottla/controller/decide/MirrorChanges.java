@@ -1,11 +1,14 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,8 +82,22 @@ final class MirrorChanges {
             case REVERSING -> newEpochs(name, 0, input);
             case COPYING -> was.orElseThrow().isReversing() ? newEpochs(name, source.firstEpoch(), input) : List.of();
             case PROMOTING -> List.of();
-            case PROMOTED -> newEpochs(name, source.promotedEpoch(), input);
+            case PROMOTED -> promotion(name, was.orElseThrow(), input);
         };
+    }
+
+    private static List<VersionedRecord> promotion(String name, TopicMirror was, DecisionInput input) {
+        List<VersionedRecord> records =
+                new ArrayList<>(newEpochs(name, was.source().promotedEpoch(), input));
+        if (was.isReversing()) {
+            var forks = new ConfigRecord()
+                    .resourceType(ConfigResource.Type.TOPIC.id())
+                    .resourceName(name)
+                    .name(OttlaConfigKeys.MIRROR_FORKS)
+                    .value(Fork.UNKNOWN);
+            records.add(new VersionedRecord(forks, 0));
+        }
+        return records;
     }
 
     /** Replaces the partitions, since a record of a change could only add 1 to the epoch. */

@@ -141,6 +141,31 @@ class MirrorReverseTest {
     }
 
     @Test
+    void aCancelledReversalTakesNoOffsetsOfTheOtherSite() throws Exception {
+        copy(Map.of(), Map.of());
+        promote();
+        first.send(TOPIC, "left");
+        second.send(TOPIC, "x", "y");
+        second.commit("moved", TOPIC, new OffsetAndMetadata(3));
+        try (var member = first.consumer("busy")) {
+            member.subscribe(List.of(TOPIC));
+            Await.until(() -> !member.poll(Duration.ofMillis(20)).isEmpty());
+            member.commitSync();
+            Thread command = Thread.ofPlatform().start(this::reverse);
+            Await.until(() -> MirrorSites.runAt(first, "status").out().contains("the group busy has members here"));
+            command.interrupt();
+            command.join();
+            assertThat(MirrorSites.runAt(first, "promote", "new", "--now").exitCode())
+                    .isZero();
+        }
+
+        // The round that reports this has also dealt with the groups.
+        Await.until(() -> MirrorSites.runAt(first, "status").out().contains("more record"));
+        assertThat(first.read(TOPIC, "moved")).contains("2=left");
+        assertThat(sites.succeed("reverse", "old", "--topics", TOPIC)).contains("its last 2 records, from offset 2 on");
+    }
+
+    @Test
     void aConsumerThatHasReadCutRecordsGoesBackToTheFork() throws Exception {
         copy(Map.of(), Map.of());
         promote();

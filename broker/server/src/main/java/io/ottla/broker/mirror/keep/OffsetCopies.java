@@ -7,6 +7,8 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.controller.configdef.Fork;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
@@ -130,9 +132,14 @@ final class OffsetCopies {
 
     /** The source's offsets then count other records, and would skip those that only the mirror has. */
     private static boolean hasDiverged(GroupOffsets.Offset offset, Round round) {
-        return StopReason.DIVERGED
-                .id()
-                .equals(mirrorOf(offset, round).stopped().get(offset.partition().partition()));
+        Map<String, String> keys =
+                round.view.image().configs().ofTopic(offset.partition().topic());
+        return Fork.UNKNOWN.equals(keys.get(OttlaConfigKeys.MIRROR_FORKS))
+                || StopReason.DIVERGED
+                        .id()
+                        .equals(mirrorOf(offset, round)
+                                .stopped()
+                                .get(offset.partition().partition()));
     }
 
     /** Returns false if the group has members here, so that the next round tries again. */
