@@ -137,6 +137,10 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
         return source.name().equals(BACKUP);
     }
 
+    public boolean isUnfinishedRestore() {
+        return isRestore() && !isPromoted();
+    }
+
     public boolean isPromoted() {
         return state == State.PROMOTED;
     }

@@ -63,7 +63,7 @@ final class BackupOptions {
                 .addOption(exclusion())
                 .addOption(duration(EVERY, "Goes on running, and adds a point this often, such as 5m."))
                 .addOption(duration(
-                        KEEP_WITHIN, "Removes the points that are older than this, such as 7d. The newest stays."))
+                        KEEP_WITHIN, "Removes the points that are older than this, such as 7d. The newest two stay."))
                 .addOption(
                         duration(
                                 MAX_AGE,

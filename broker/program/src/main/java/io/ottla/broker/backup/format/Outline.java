@@ -10,7 +10,7 @@ import java.util.Map;
  * The first line of a point. It suffices to list, choose and prune points.
  *
  * @param topicIds by the topics' names
- * @param incompleteTopics those that lack records from before the point's time
+ * @param incompleteTopics those that lack records from before the point's time, or that could not be saved at all
  * @param problems the reasons why the point is incomplete
  */
 public record Outline(
@@ -20,6 +20,9 @@ public record Outline(
         List<Index> indexes,
         List<String> incompleteTopics,
         List<String> problems) {
+    /** Stands among the incomplete topics if the groups could not be read. */
+    public static final String GROUPS = "__consumer_offsets";
+
     /** @throws IllegalArgumentException when any part of the point is damaged */
     public static Outline parse(byte[] point) {
         return JsonLines.read(point, lines -> of(lines.next()));

@@ -10,6 +10,9 @@ package io.ottla.broker.backup.job;
  * @param upkeepMs the time between two repackings, and the age from which an unused object is deleted
  */
 public record Limits(int packBytes, int indexExtents, long patienceMs, long checkpointMs, long upkeepMs) {
+    /** A point may be so far ahead of the clock. */
+    public static final long CLOCK_SKEW_MAX_MS = 60_000;
+
     /** The patience outlasts a transaction with the default timeout. */
     public static final Limits USUAL = new Limits(12 << 20, 50_000, 90_000, 10_000, 86_400_000);
 

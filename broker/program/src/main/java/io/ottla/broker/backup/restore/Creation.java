@@ -6,9 +6,11 @@ import io.ottla.broker.backup.format.SharedMaps;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.mirror.keep.CopiedSettings;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.ConfigDefinitions;
@@ -20,10 +22,13 @@ import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -108,15 +113,32 @@ final class Creation {
                 depart(name, "Ottla cannot take " + key + "=" + value + ", which is left out");
             }
         });
-        long retentionMs = Long.parseLong(facts.valueOf(RETENTION, "-1"));
-        if (facts.hasCleanupPolicy("delete") && retentionMs >= 0 && retentionMs < Long.MAX_VALUE - ageMs) {
-            settings.put(RETENTION, Long.toString(retentionMs + ageMs));
+        raisedRetention(facts, ageMs).ifPresent(raised -> {
+            settings.put(RETENTION, raised);
             depart(
                     name,
-                    RETENTION + " rises from " + retentionMs + " to " + settings.get(RETENTION)
-                            + ", by the point's age, so that its records do not expire at once");
-        }
+                    RETENTION + " rises from " + facts.valueOf(RETENTION, "")
+                            + " by the point's age, so that its records do not expire at once");
+        });
         return settings;
+    }
+
+    private static Optional<String> raisedRetention(TopicFacts facts, long byMs) {
+        long retentionMs = Long.parseLong(facts.valueOf(RETENTION, "-1"));
+        return facts.hasCleanupPolicy("delete") && retentionMs >= 0 && retentionMs < Long.MAX_VALUE - byMs
+                ? Optional.of(Long.toString(retentionMs + byMs))
+                : Optional.empty();
+    }
+
+    /** The edits that open a topic, and begin its retention. With the source, they fail on the topic of another restore. */
+    List<AlterableConfig> promotionOf(SavedTopic saved) {
+        List<AlterableConfig> edits = new ArrayList<>();
+        edits.add(Configs.Edit.SET.of(
+                OttlaConfigKeys.MIRROR_SOURCE, sourceOf(saved).text()));
+        edits.add(Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.PROMOTED.id()));
+        raisedRetention(saved.facts(), Math.max(ageMs, job.clock().nowMs() - pointMs))
+                .ifPresent(raised -> edits.add(Configs.Edit.SET.of(RETENTION, raised)));
+        return edits;
     }
 
     /** Sets the former defaults that differ here. */
@@ -161,17 +183,22 @@ final class Creation {
             throw new IOException(reply.reason());
         }
         if (!live.isFrom(sourceOf(plan.saved()))) {
-            throw taken(List.of(plan.name()));
+            throw taken(List.of(plan.name()), live);
         }
         return new Target(
                 plan.name(), live.id(), plan.saved(), live.unfinished().isEmpty());
     }
 
-    static LastingException taken(List<String> names) {
+    /** @param first the topic with the first of the names */
+    static LastingException taken(List<String> names, LiveTopic first) {
+        String repetition = first.keys()
+                .map(keys -> ". To repeat the restore that made " + names.getFirst() + ", use --to-datetime "
+                        + Shown.time(keys.source().createdMs()))
+                .orElse("");
         return new LastingException("a restore overwrites nothing, and "
                 + (names.size() == 1 ? "this topic exists: " : "these topics exist: ") + Names.shown(names)
                 + ". Delete such a topic, leave it out by --exclude, or choose another name, as in --topic "
-                + names.getFirst() + "=" + names.getFirst() + "-restored");
+                + names.getFirst() + "=" + names.getFirst() + "-restored" + repetition);
     }
 
     /** The topic gets a new id. With its old one, a leftover folder would pass for a replica. */

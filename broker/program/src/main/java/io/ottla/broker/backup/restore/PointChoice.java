@@ -12,6 +12,7 @@ import io.ottla.broker.observe.status.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,15 +20,15 @@ import java.util.TreeSet;
 /** Finds the point for a wish. */
 record PointChoice(BackupStore store, Wish wish) {
     /**
-     * Returns the newest point that has the wanted topics in full. A damaged point on the way ends the search.
+     * Returns the newest point that has the wanted topics. A damaged point on the way ends the search.
      *
-     * @param begunMs the point of an interrupted restore. It counts unless the user names a time
+     * @param begunMs the point of each unfinished topic. It counts unless the user names a time
      */
-    Point find(Optional<Long> begunMs) throws IOException, InterruptedException {
-        long untilMs = wish.untilMs().or(() -> begunMs).orElse(Long.MAX_VALUE);
-        List<String> keys = store.keys(RunId.POINTS).reversed().stream()
-                .filter(key -> RunId.timeMsOf(key) <= untilMs)
-                .toList();
+    Point find(Map<String, Long> begunMs) throws IOException, InterruptedException {
+        List<String> all = store.keys(RunId.POINTS).reversed();
+        long untilMs = wish.untilMs().isPresent() ? wish.untilMs().get() : resumedMs(all, begunMs);
+        List<String> keys =
+                all.stream().filter(key -> RunId.timeMsOf(key) <= untilMs).toList();
         List<String> flaws = new ArrayList<>();
         for (String key : keys) {
             store.job().progress(() -> "searching the points, at " + Shown.time(RunId.timeMsOf(key)));
@@ -38,7 +39,9 @@ record PointChoice(BackupStore store, Wish wish) {
                             .say("Skipping " + Words.some(flaws.size(), "newer point") + ". The newest "
                                     + flaws.getFirst() + ".");
                 }
-                return store.point(key);
+                Point point = store.point(key);
+                checkComplete(point.outline(), keys);
+                return point;
             }
             flaws.add(flaw.get());
         }
@@ -47,6 +50,53 @@ record PointChoice(BackupStore store, Wish wish) {
                         ? "the backup has no point" + limit
                         : "no point" + limit + " fits: the newest " + flaws.getFirst())
                 + "; see 'ottla backup list'");
+    }
+
+    /** A restore of all topics does not continue one that has renamed its topic. */
+    private long resumedMs(List<String> keys, Map<String, Long> begunMs) throws IOException, InterruptedException {
+        Set<Long> timesMs = Set.copyOf(begunMs.values());
+        for (String key : keys) {
+            Long timeMs = RunId.timeMsOf(key);
+            if (timesMs.contains(timeMs)
+                    && outlineOf(key).stream()
+                            .flatMap(point -> wish.namesIn(point).keySet().stream())
+                            .map(begunMs::get)
+                            .anyMatch(timeMs::equals)) {
+                return timeMs;
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Leaves the choice to the user. The last complete point may be weeks older, and lack far more. */
+    private void checkComplete(Outline point, List<String> keys) throws IOException, InterruptedException {
+        List<String> lacking = lackingIn(point);
+        if (lacking.isEmpty() || wish.has(Wish.Option.ACCEPT_INCOMPLETE)) {
+            return;
+        }
+        String refusal = "the point " + Shown.time(point.timeMs()) + " lacks records of " + Names.shown(lacking)
+                + "; take it by --accept-incomplete";
+        for (String key : keys) {
+            if (isComplete(key)) {
+                throw new LastingException(
+                        refusal + ", or the last complete one by --to-datetime " + Shown.time(RunId.timeMsOf(key)));
+            }
+        }
+        throw new LastingException(refusal);
+    }
+
+    private boolean isComplete(String key) throws IOException, InterruptedException {
+        try {
+            return store.outline(key)
+                    .filter(point -> flawOf(point).isEmpty() && lackingIn(point).isEmpty())
+                    .isPresent();
+        } catch (DamageException damage) {
+            return false;
+        }
+    }
+
+    private List<String> lackingIn(Outline point) {
+        return point.incompleteTopics().stream().filter(wish::needs).toList();
     }
 
     private Optional<Outline> outlineOf(String key) throws IOException, InterruptedException {
@@ -66,10 +116,6 @@ record PointChoice(BackupStore store, Wish wish) {
         if (wanted.isEmpty() || !missing.isEmpty()) {
             return Optional.of("has no topic " + (wanted.isEmpty() ? "to restore" : Names.shown(missing)));
         }
-        List<String> incomplete =
-                point.incompleteTopics().stream().filter(wanted::contains).toList();
-        return incomplete.isEmpty() || wish.has(Wish.Option.ACCEPT_INCOMPLETE)
-                ? Optional.empty()
-                : Optional.of("lacks records of " + Names.shown(incomplete) + ", which --accept-incomplete allows");
+        return Optional.empty();
     }
 }

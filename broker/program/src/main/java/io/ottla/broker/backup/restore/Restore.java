@@ -12,8 +12,6 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.controller.configdef.OttlaConfigKeys;
-import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.json.JsonObject;
@@ -49,12 +47,11 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         String clusterId = store.open();
         Topics.none(brokers);
         Map<String, LiveTopic> live = job().ask(() -> LiveTopic.read(brokers, Topics.all(brokers), wish::mayCreate));
-        Point point = new PointChoice(store, wish)
-                .find(live.values().stream()
-                        .flatMap(topic -> topic.unfinished().stream())
-                        .filter(source -> source.clusterId().equals(clusterId))
-                        .map(TopicMirror.Source::createdMs)
-                        .findFirst());
+        Map<String, Long> begunMs = new TreeMap<>();
+        live.forEach((name, topic) -> topic.unfinished()
+                .filter(source -> source.clusterId().equals(clusterId))
+                .ifPresent(source -> begunMs.put(name, source.createdMs())));
+        Point point = new PointChoice(store, wish).find(begunMs);
         long pointMs = point.outline().timeMs();
         job().say("The point " + Shown.time(pointMs) + " is "
                 + Words.span(Math.max(0, job().clock().nowMs() - pointMs)) + " old.");
@@ -78,7 +75,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
             targets.add(job().ask(() -> creation.create(plan)));
             job().progress(() -> "created " + targets.size() + " of " + chosen.size() + " topics");
         }
-        return fill(targets, point);
+        return fill(targets, point, creation);
     }
 
     private Job job() {
@@ -110,7 +107,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
             }
         });
         if (!taken.isEmpty()) {
-            throw Creation.taken(taken);
+            throw Creation.taken(taken, live.get(taken.getFirst()));
         }
         return begun;
     }
@@ -124,7 +121,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                 + Words.some(saved.logs().size(), "partition");
     }
 
-    private Result fill(List<Target> targets, Point point) throws IOException, InterruptedException {
+    private Result fill(List<Target> targets, Point point, Creation creation) throws IOException, InterruptedException {
         Replay replay = new Replay(
                 store,
                 brokers,
@@ -138,8 +135,8 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         for (List<Target> some : Parts.ofWeight(
                 RECORDS_OF_REQUEST_MAX,
                 unfinished,
-                topic -> 1L + topic.saved().logs().size())) {
-            job().insist(() -> promote(some));
+                topic -> 2L + topic.saved().logs().size())) {
+            job().insist(() -> promote(some, creation));
         }
         whole.forEach(topic -> job().say(
                         topic.isFinished()
@@ -153,10 +150,9 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                 point.outline().timeMs(), whole.stream().map(Target::name).toList(), replay.bytes());
     }
 
-    private void promote(List<Target> topics) throws IOException {
+    private void promote(List<Target> topics, Creation creation) throws IOException {
         Map<ConfigResource, List<AlterableConfig>> edits = new LinkedHashMap<>();
-        var edit = Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.PROMOTED.id());
-        topics.forEach(topic -> edits.put(ConfigResource.topic(topic.name()), List.of(edit)));
+        topics.forEach(topic -> edits.put(ConfigResource.topic(topic.name()), creation.promotionOf(topic.saved())));
         for (var reply : Configs.changeAll(brokers, edits, false).entrySet()) {
             LastingException.check("open the topic " + reply.getKey().name() + " for producers", reply.getValue());
         }

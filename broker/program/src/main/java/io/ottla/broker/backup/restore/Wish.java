@@ -36,6 +36,15 @@ public record Wish(
         return names;
     }
 
+    /** True if the restore uses this topic of the saved cluster. Renamed topics get no offsets of groups. */
+    boolean needs(String savedName) {
+        if (savedName.equals(Outline.GROUPS)) {
+            return topics.isEmpty()
+                    || topics.entrySet().stream().anyMatch(each -> each.getKey().equals(each.getValue()));
+        }
+        return !isExcluded.test(savedName) && (topics.isEmpty() || topics.containsValue(savedName));
+    }
+
     boolean mayCreate(String name) {
         return topics.isEmpty() ? !isExcluded.test(name) : topics.containsKey(name);
     }

@@ -11,24 +11,31 @@ import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.upkeep.Pruning;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.storage.object.ObjectBody;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup create}. The point is incomplete if the job has problems by then. */
 public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
@@ -74,8 +81,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         long copiedBytes = new Passes(offers, job(), draft, checkpoints, order.bytesPerSecond()).run();
         draft.repackIfDue();
         Point point = draft.toPoint();
-        store.put(draft.run().pointKey(), ObjectBody.of(point.toBytes()));
-        checkpoints.dropLast();
+        checkpoints.finish(draft.run(), point);
         Outline outline = point.outline();
         job().say("Saved the " + (outline.isComplete() ? "" : "INCOMPLETE ") + "point " + Shown.time(outline.timeMs())
                 + ": "
@@ -96,16 +102,26 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
 
     private Draft begin(Offers offers, Point base) throws IOException, InterruptedException {
         var run = new RunId(job().clock().nowMs(), job().random().nextInt());
-        List<TopicFacts> topics = job().ask(() -> new TopicSurvey(brokers, job(), base).read(order.topics()));
+        Set<String> forbidden = new TreeSet<>();
+        List<TopicFacts> topics =
+                job().ask(() -> new TopicSurvey(brokers, job(), base, forbidden::add).read(order.topics()));
         if (topics.isEmpty()) {
             job().say(
                             "There is no topic to save. If you expect some, check --topics, --exclude and the user's rights.");
+        }
+        Set<String> gone = new TreeSet<>(base.outline().topicIds().keySet());
+        topics.forEach(topic -> gone.remove(topic.name()));
+        if (!gone.isEmpty()) {
+            job().say("These topics of the last run are now deleted, left out, or hidden from the user: "
+                    + Names.shown(gone) + ".");
         }
         SavedAccess access = job().ask(offers::access);
         if (access.acls().isEmpty()) {
             job().say("The ACLs are not saved. For them, the user needs Describe on the cluster.");
         }
-        return new Draft(run, store, base, topics, access);
+        Draft draft = new Draft(run, store, base, topics, access);
+        forbidden.forEach(draft::lack);
+        return draft;
     }
 
     /** Commits the point's ends, from which the cluster knows the backup's lag and age. */
@@ -168,7 +184,24 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         }
         attempt(
                 "old points",
-                () -> pruning.deletePointsBefore(timeMs - order.keepWithinMs().get()));
+                () -> pruning.deleteOldPoints(
+                        timeMs, order.keepWithinMs().get(), job().ask(() -> pointsInUse(newest))));
+    }
+
+    /** The times of the points that unfinished restores in this cluster need. Their topics are in no point. */
+    private Set<Long> pointsInUse(Point newest) throws IOException {
+        List<ConfigResource> unsaved = Topics.all(brokers).topics().stream()
+                .filter(topic -> !topic.isInternal()
+                        && !topic.topicId().equals(newest.outline().topicIds().get(topic.name())))
+                .map(topic -> ConfigResource.topic(topic.name()))
+                .toList();
+        return Configs.describe(brokers, unsaved, List.of(OttlaConfigKeys.MIRROR_SOURCE, OttlaConfigKeys.MIRROR_STATE))
+                .stream()
+                .filter(Reply::isOk)
+                .flatMap(reply -> TopicMirror.of(reply.value().values()).stream())
+                .filter(TopicMirror::isUnfinishedRestore)
+                .map(keys -> keys.source().createdMs())
+                .collect(Collectors.toSet());
     }
 
     private void attempt(String things, Job.Action deletion) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.observe.status.Words;
@@ -18,7 +19,6 @@ import java.util.Set;
 
 /** Finds the state from which a run goes on, and stores the run's own progress for the next one. */
 final class Checkpoints {
-    private static final long CLOCK_SKEW_MAX_MS = 60_000;
 
     private final BackupStore store;
     private final Job job;
@@ -60,7 +60,7 @@ final class Checkpoints {
     /** A point from the future would pass for the newest for as long. */
     private void awaitTimeAfter(String key) throws IOException, InterruptedException {
         long aheadMs = RunId.timeMsOf(key) - job.clock().nowMs();
-        if (aheadMs > CLOCK_SKEW_MAX_MS) {
+        if (aheadMs > Limits.CLOCK_SKEW_MAX_MS) {
             throw new LastingException("the object " + store.prefix() + key + " is " + Words.span(aheadMs)
                     + " ahead of this machine's clock; set the clock, or delete the object");
         }
@@ -70,13 +70,27 @@ final class Checkpoints {
     }
 
     private boolean hasIndexes(Point point) throws IOException, InterruptedException {
+        Optional<String> lost = lostIndexOf(point);
+        lost.ifPresent(key -> job.say("All records are copied anew, since " + store.missing(key) + "."));
+        return lost.isEmpty();
+    }
+
+    private Optional<String> lostIndexOf(Point point) throws IOException, InterruptedException {
         Set<String> stored = Set.copyOf(store.keys(RunId.INDEXES));
-        Optional<String> lost = point.outline().indexes().stream()
+        return point.outline().indexes().stream()
                 .map(Index::key)
                 .filter(key -> !stored.contains(key))
                 .findFirst();
-        lost.ifPresent(key -> job.say("All records are copied anew, since " + store.missing(key) + "."));
-        return lost.isEmpty();
+    }
+
+    /** Stores the run's point, unless its base is gone: another run may have pruned it, or its volume was unmounted. */
+    void finish(RunId run, Point point) throws IOException, InterruptedException {
+        Optional<String> lost = lostIndexOf(point);
+        if (lost.isPresent()) {
+            throw new IOException(store.missing(lost.get()));
+        }
+        store.put(run.pointKey(), ObjectBody.of(point.toBytes()));
+        dropLast();
     }
 
     void store(RunId run, Point state) throws IOException, InterruptedException {
@@ -86,7 +100,7 @@ final class Checkpoints {
         lastKey = Optional.of(key);
     }
 
-    void dropLast() {
+    private void dropLast() {
         try {
             if (lastKey.isPresent()) {
                 store.delete(lastKey.get());

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class Draft {
     private final BackupStore store;
     private final PackWriter writer;
     private final Map<String, List<LogTask>> tasks = new TreeMap<>();
+    private final Set<String> unread = new TreeSet<>();
     private final SavedAccess access;
     private List<Index> indexes;
     private List<SavedGroup> groups;
@@ -75,6 +78,11 @@ final class Draft {
         tasks.remove(deleted.name()).forEach(task -> tally.remark(Remark.DELETED, task.name));
     }
 
+    /** Notes a topic that is incomplete, and has no tasks. */
+    void lack(String topic) {
+        unread.add(topic);
+    }
+
     void setGroups(List<SavedGroup> read) {
         groups = read;
     }
@@ -104,13 +112,16 @@ final class Draft {
         flush();
         Map<String, Uuid> ids = new TreeMap<>();
         topics().forEach(topic -> ids.put(topic.name(), topic.id()));
-        List<String> incomplete = tasks(task -> task.step() != LogTask.Step.DONE).stream()
-                .map(task -> task.name.topic())
-                .distinct()
-                .toList();
+        Set<String> incomplete = new TreeSet<>(unread);
+        tasks(task -> task.step() != LogTask.Step.DONE).forEach(task -> incomplete.add(task.name.topic()));
         int partitions = tasks.values().stream().mapToInt(List::size).sum();
         var outline = new Outline(
-                run.timeMs(), ids, partitions, indexes, incomplete, store.job().problems());
+                run.timeMs(),
+                ids,
+                partitions,
+                indexes,
+                List.copyOf(incomplete),
+                store.job().problems());
         return new Point(outline, tally.nextCopy(), repackedMs, access, savedTopics(), groups);
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.save;
 
+import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.mirror.report.Names;
@@ -90,6 +91,7 @@ final class Passes {
         try {
             draft.setGroups(job.ask(() -> new GroupSurvey(brokers, draft.topics()).read()));
         } catch (IOException failure) {
+            draft.lack(Outline.GROUPS);
             job.problem("the point has the groups' offsets of the one before it: " + failure.getMessage());
         }
         Set<Long> undecided = job.ask(offers::undecidedProducers);

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -34,6 +35,7 @@ final class TopicSurvey {
 
     private final BrokerCalls brokers;
     private final Job job;
+    private final Consumer<String> forbidden;
     private final SharedMaps maps = new SharedMaps();
     private final Map<String, TopicFacts> former = new HashMap<>();
 
@@ -43,7 +45,9 @@ final class TopicSurvey {
     private final Map<String, List<TopicFacts>> answers = new HashMap<>();
     private final Map<String, TopicFacts> found = new TreeMap<>();
 
-    TopicSurvey(BrokerCalls brokers, Job job, Point base) {
+    /** @param forbidden learns each topic whose settings the user may not read */
+    TopicSurvey(BrokerCalls brokers, Job job, Point base, Consumer<String> forbidden) {
+        this.forbidden = forbidden;
         this.brokers = brokers;
         this.job = job;
         base.topics().forEach(topic -> former.put(topic.name(), topic.facts()));
@@ -86,6 +90,7 @@ final class TopicSurvey {
                 String name = reply.value().resource().name();
                 if (reply.isForbidden()) {
                     open.remove(name);
+                    forbidden.accept(name);
                     job.problem("the topic " + name + " is not saved; grant DescribeConfigs on it, or use --exclude");
                 } else if (reply.isOk()) {
                     take(open.get(name), reply.value());
@@ -96,9 +101,7 @@ final class TopicSurvey {
 
     private void take(MetadataResponseTopic topic, Configs.Described described) {
         Map<String, String> own = described.values(described::isOwn);
-        if (TopicMirror.of(own)
-                .filter(keys -> keys.isRestore() && !keys.isPromoted())
-                .isPresent()) {
+        if (TopicMirror.of(own).filter(TopicMirror::isUnfinishedRestore).isPresent()) {
             open.remove(topic.name());
             job.say("The topic " + topic.name() + " is left out until its restore has ended.");
             return;

@@ -3,6 +3,7 @@ package io.ottla.broker.backup.upkeep;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
@@ -101,6 +102,9 @@ public final class Listing {
                 .min();
         if (ageMs.isEmpty()) {
             job.problem("the backup has no complete point");
+        } else if (ageMs.getAsLong() < -Limits.CLOCK_SKEW_MAX_MS) {
+            job.problem("the newest complete point is " + Words.span(-ageMs.getAsLong())
+                    + " ahead of this machine's clock, so its age is unknown");
         } else if (ageMs.getAsLong() > maxAgeMs) {
             job.problem("the newest complete point is " + Words.span(ageMs.getAsLong()) + " old, and --max-age allows "
                     + Words.span(maxAgeMs));

@@ -8,6 +8,7 @@ import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,16 +17,33 @@ import java.util.Set;
 
 /** Deletes old points, and the objects that no point needs. Objects with other names than a run's are left alone. */
 public record Pruning(BackupStore store) {
-    /** Deletes the points from before a time. The caller has just written a later one that is complete. */
-    public void deletePointsBefore(long timeMs) throws IOException, InterruptedException {
-        List<String> old = store.keys(RunId.POINTS).stream()
-                .filter(key -> RunId.timeMsOf(key) < timeMs)
-                .toList();
-        for (String key : old) {
+    /**
+     * Deletes the points that are older than {@code keepWithinMs}. A point's age leaves out the longest pause between the
+     * points since. Otherwise, one run after an outage, or with a wrong clock, would delete all others.
+     *
+     * @param newestMs the time of the complete point that the caller has just written
+     * @param usedMs the times of points that stay at any age
+     */
+    public void deleteOldPoints(long newestMs, long keepWithinMs, Set<Long> usedMs)
+            throws IOException, InterruptedException {
+        List<String> old = new ArrayList<>();
+        long laterMs = newestMs;
+        long pauseMs = 0;
+        for (String key : store.keys(RunId.POINTS).reversed()) {
+            long timeMs = Math.min(newestMs, RunId.timeMsOf(key));
+            pauseMs = Math.max(pauseMs, laterMs - timeMs);
+            laterMs = timeMs;
+            if (newestMs - timeMs - pauseMs > keepWithinMs && !usedMs.contains(timeMs)) {
+                old.add(key);
+            }
+        }
+        for (String key : old.reversed()) {
             store.delete(key);
         }
         if (!old.isEmpty()) {
-            store.job().say("Removed " + Words.some(old.size(), "point") + " from before " + Shown.time(timeMs) + ".");
+            store.job()
+                    .say("Removed " + Words.some(old.size(), "point") + " up to "
+                            + Shown.time(RunId.timeMsOf(old.getFirst())) + ".");
         }
     }
 

@@ -3,7 +3,6 @@ package io.ottla.broker.backup.upkeep;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Pack;
-import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
@@ -46,8 +45,7 @@ public final class Validation {
 
     public JsonObject run() throws IOException, InterruptedException {
         Listing.forEachPoint(store, this::note);
-        Map<String, Long> sizes = new HashMap<>();
-        store.list(RunId.PACKS).forEach(object -> sizes.put(object.key(), object.sizeBytes()));
+        PackSizes sizes = PackSizes.of(store);
         for (Index index : indexes.keySet()) {
             check(index, sizes);
         }
@@ -73,15 +71,16 @@ public final class Validation {
                         .accept(point.timeMs()));
     }
 
-    private void check(Index index, Map<String, Long> sizes) throws IOException, InterruptedException {
+    private void check(Index index, PackSizes sizes) throws IOException, InterruptedException {
         Consumer<String> report = message -> damage.computeIfAbsent(message, first -> new LongSummaryStatistics())
                 .combine(indexes.get(index));
         try {
             for (Pack pack : store.packs(index)) {
                 if (!packs.containsKey(pack.key())) {
-                    packs.put(pack.key(), damageOf(pack, sizes.get(pack.key())));
+                    packs.put(pack.key(), damageOf(pack, sizes));
                     bytes += pack.bytes();
-                    job.progress(() -> "checked " + packs.size() + " of up to " + Words.some(sizes.size(), "object"));
+                    job.progress(() -> "checked " + packs.size() + " of up to "
+                            + Words.some(sizes.byKey().size(), "object"));
                 }
                 packs.get(pack.key()).ifPresent(report);
             }
@@ -90,15 +89,8 @@ public final class Validation {
         }
     }
 
-    /** @param storedBytes null if the store lacks the pack */
-    private Optional<String> damageOf(Pack pack, Long storedBytes) throws IOException, InterruptedException {
-        if (storedBytes == null) {
-            return Optional.of(store.missing(pack.key()));
-        }
-        if (storedBytes != pack.bytes()) {
-            return Optional.of(
-                    store.damaged(pack.key(), "it has " + storedBytes + " bytes in place of " + pack.bytes()));
-        }
-        return isDeep ? PackContent.read(store, pack).damage() : Optional.empty();
+    private Optional<String> damageOf(Pack pack, PackSizes sizes) throws IOException, InterruptedException {
+        Optional<String> ofSize = sizes.damageOf(pack);
+        return isDeep && ofSize.isEmpty() ? PackContent.read(store, pack).damage() : ofSize;
     }
 }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -130,7 +131,8 @@ class UpkeepTest {
 
         pruning.deleteUnused();
         assertThat(store.keys(RunId.PACKS)).hasSize(4);
-        pruning.deletePointsBefore(timeMs);
+        point(run().pointKey());
+        pruning.deleteOldPoints(timeMs, 0, Set.of());
         pruning.deleteUnused();
 
         assertThat(objects.list(RunId.PACKS))

@@ -66,7 +66,11 @@ public record TopicSettings(
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
                 Set.copyOf(values.list("leader.replication.throttled.replicas")),
                 OttlaConfigKeys.validates(values) ? Optional.of(SchemaRules.of(values)) : Optional.empty(),
-                values.text(OttlaConfigKeys.MIRROR_SOURCE).isEmpty() ? Optional.empty() : TopicMirror.of(values));
+                mirrorOf(values));
+    }
+
+    private static Optional<TopicMirror> mirrorOf(ConfigValues values) {
+        return values.text(OttlaConfigKeys.MIRROR_SOURCE).isEmpty() ? Optional.empty() : TopicMirror.of(values);
     }
 
     /** True for a mirror before its promotion. */
@@ -76,7 +80,7 @@ public record TopicSettings(
 
     /** True until {@code ottla backup restore} has finished the topic. */
     public boolean isBeingRestored() {
-        return isReadOnly() && mirror.orElseThrow().isRestore();
+        return mirror.isPresent() && mirror.get().isUnfinishedRestore();
     }
 
     /** {@code remote.storage.enable}. */
@@ -114,6 +118,10 @@ public record TopicSettings(
 
     /** The retention of a delayed record begins when it is due, so that consumers have the whole time to read it. */
     private static long retentionMs(ConfigValues values) {
+        if (mirrorOf(values).filter(TopicMirror::isUnfinishedRestore).isPresent()) {
+            // A restore may take or pause for longer than the retention.
+            return Retention.FOREVER.retentionMs();
+        }
         long retentionMs = values.longValue("retention.ms");
         return retentionMs < 0
                 ? retentionMs
