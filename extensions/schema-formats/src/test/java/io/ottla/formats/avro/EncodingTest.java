@@ -42,6 +42,14 @@ class EncodingTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"00 02 41, false", "02 02 41, true", "04 02, false", "06 02, true"})
+    void aBranchThatPlainJsonWouldChangeIsNoticed(String hex, boolean isChanged) throws Exception {
+        ParsedSchema schema = parse(record("R", field("a", "['string','bytes','int','long']")));
+
+        assertThat(schema.changesTypesInJson(bytes(hex))).isEqualTo(isChanged);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         'int'                                                      | 2147483648             | 'a' must be from -2147483648 to 2147483647, but is 2147483648
         'long'                                                     | 1e-999999999           | 'a' must be a whole number

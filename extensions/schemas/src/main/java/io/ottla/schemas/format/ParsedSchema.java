@@ -82,6 +82,18 @@ public interface ParsedSchema {
         return Optional.ofNullable(typesIn(payload).get(WHOLE));
     }
 
+    /** Tells if the payload's JSON, with only its {@link #messageOf}, is encoded to other types, such as text for bytes. */
+    default boolean changesTypesInJson(ByteBuffer payload) throws UndecodableException {
+        Map<String, String> types = typesIn(payload);
+        Map<String, String> ofWhole = types.containsKey(WHOLE) ? Map.of(WHOLE, types.get(WHOLE)) : Map.of();
+        try {
+            return !types.equals(ofWhole)
+                    && !types.equals(typesIn(ByteBuffer.wrap(fromJson(toJson(payload), ofWhole))));
+        } catch (UnencodableException refusedOpenly) {
+            return false;
+        }
+    }
+
     /** The full names of the messages that a record may be, with the default first. Only Protobuf has any. */
     default List<String> messages() {
         return List.of();

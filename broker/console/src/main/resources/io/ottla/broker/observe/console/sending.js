@@ -12,8 +12,8 @@ const COSTLY_MAX = 30000
 const fitsField = text => text.replace(/[ -~]+/g, '').length <= COSTLY_MAX
 const isText = it => it === null || (it.text !== undefined && !it.cut && fitsField(it.text))
 
-/** A decoded key or value is edited as its JSON, unless that may be wrong. */
-const isDecoded = it => it?.decoded !== undefined && !it.decoded.doubt
+/** A decoded key or value is edited as its JSON, unless that may be wrong or would be encoded to other types. */
+const isDecoded = it => it?.decoded !== undefined && !it.decoded.doubt && !it.decoded.lossy
 const editable = it => (isDecoded(it) ? it.decoded : it)
 
 /** The parameters that encode the key or the value by a subject. The version and the Protobuf message may be undefined. */

@@ -91,7 +91,7 @@ public final class RecordDecoder {
     /**
      * Adds {@code schema}, and {@code decoded} or else the reason as {@code undecoded}, to the description of a part.
      * Adds nothing if the part names no schema. {@code decoded} has a {@code doubt} if it may be wrong,
-     * and a {@code message} if that is not the first of a Protobuf file.
+     * {@code lossy} if it would be encoded to other types, and a {@code message} if that is not the first of a Protobuf file.
      *
      * @param lengthMax the most characters of JSON to show
      */
@@ -107,7 +107,9 @@ public final class RecordDecoder {
                 JsonObject shown = cut(json, lengthMax);
                 schema.doubtAbout(framed.get().payload()).ifPresent(doubt -> shown.put("doubt", doubt));
                 schema.messageOf(framed.get().payload()).ifPresent(message -> shown.put("message", message));
-                return shown;
+                boolean isLossy = json.length() <= lengthMax
+                        && schema.changesTypesInJson(framed.get().payload());
+                return isLossy ? shown.put("lossy", true) : shown;
             });
             description.put("decoded", decoded);
         } catch (UndecodableException undecodable) {
