@@ -118,7 +118,8 @@ public record TopicSettings(
 
     /** The retention of a delayed record begins when it is due, so that consumers have the whole time to read it. */
     private static long retentionMs(ConfigValues values) {
-        if (mirrorOf(values).filter(TopicMirror::isUnfinishedRestore).isPresent()) {
+        Optional<TopicMirror> mirror = mirrorOf(values);
+        if (mirror.isPresent() && mirror.get().isUnfinishedRestore()) {
             // A restore may take or pause for longer than the retention.
             return Retention.FOREVER.retentionMs();
         }
