@@ -48,8 +48,8 @@ public final class Partition {
      * replica.
      */
     private Replication replication;
-    /** The time at which another broker took over the leadership. */
-    private long ledUntilMs = NEVER;
+    /** The time at which this broker last lost the leadership, or won it in an election. */
+    private long leadChangedMs = NEVER;
 
     private long epochStartOffset;
 
@@ -170,7 +170,12 @@ public final class Partition {
      * last five minutes. The producer has then probably not learned yet that another broker leads now.
      */
     public boolean mayLeadSoon(long steadyMs) {
-        return !leadership.leads() && steadyMs - ledUntilMs > CLIENT_METADATA_MS;
+        return !leadership.leads() && steadyMs - leadChangedMs > CLIENT_METADATA_MS;
+    }
+
+    /** True if this broker leads, and another one may have led at that time. */
+    public boolean wasElectedAfter(long steadyMs) {
+        return leadChangedMs > steadyMs && leadership.leads() && leadership.replicated();
     }
 
     /**
@@ -190,8 +195,9 @@ public final class Partition {
             return;
         }
         boolean newEpoch = leadership == null || decided.epoch() > leadership.epoch();
-        if (newEpoch && leadership != null && leadership.leads()) {
-            ledUntilMs = steadyMs;
+        boolean isElected = decided.leads() && decided.replicated() && decided.epoch() > Math.max(0, ledEpoch);
+        if (isElected || (newEpoch && leadership != null && leadership.leads())) {
+            leadChangedMs = steadyMs;
         }
         leadership = decided;
         // A replica may first be leaderless in an epoch that it then leads.

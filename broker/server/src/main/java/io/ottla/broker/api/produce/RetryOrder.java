@@ -7,6 +7,8 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
 import io.ottla.wire.io.Uuid;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +18,11 @@ import java.util.List;
  * partition accepts any sequence from a producer that it does not know, and would then refuse the retry for good
  * (KAFKA-15591). Owned by a shard.
  *
- * <p>Only a refusal counts as evidence. A demand for sequence 0 would be fatal for the producers of librdkafka, which go
- * on with their sequence in a topic that was created anew.
+ * <p>After an election, the earlier batch may still wait for an answer of the former leader. So the new leader refuses
+ * an unknown producer once, unless it begins with sequence 0. Clients retry their oldest open batch first.
+ *
+ * <p>A demand for sequence 0 would be fatal for the producers of librdkafka, which go on with their sequence in a
+ * topic that was created anew.
  */
 final class RetryOrder {
     /** The default of {@code delivery.timeout.ms}. By then, the producer has given the batch up. */
@@ -25,6 +30,11 @@ final class RetryOrder {
 
     private static final int REFUSALS_MAX = 10_000;
     private static final long REVIEW_EVERY_MS = 1_000;
+
+    private static final Admission.Refused OVERTAKES = new Admission.Refused(
+            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "an earlier batch of the producer has to be sent again", List.of());
+    private static final Admission.Refused MAY_OVERTAKE = new Admission.Refused(
+            ErrorCode.NOT_LEADER_OR_FOLLOWER, "the new leader lacks the producer's earlier batches", List.of());
 
     private final PartitionTable table;
     private final ClusterViews views;
@@ -68,19 +78,27 @@ final class RetryOrder {
         reviewLater(turn);
     }
 
-    /** False if the batch must wait for the retry of an earlier one. Any other batch of its producer ends that wait. */
-    boolean admits(Partition partition, IncomingBatch batch) {
-        if (refusals.isEmpty() || batch.sequence() == null) {
-            return true;
+    /** Refuses a batch that must wait for the retry of an earlier one. Any other batch of its producer ends that wait. */
+    Admission admit(Partition partition, IncomingBatch batch, ShardTurn turn) {
+        if (batch.sequence() == null) {
+            return batch.admission();
+        }
+        // A transaction whose batches change places is aborted.
+        boolean mayOvertake = partition.wasElectedAfter(turn.steadyMs() - MEMORY_MS)
+                && batch.sequence().first() > 0
+                && batch.transaction() == null
+                && !knows(partition, writerOf(batch));
+        if (refusals.isEmpty() && !mayOvertake) {
+            return batch.admission();
         }
         Writer writer = writerOf(batch);
         giveId(Writer.byName(batch.partition().topic(), writer.partition(), writer.producerId()), batch.topicId());
         Refusal earliest = refusals.get(writer);
         if (earliest != null && earliest.sequence().precedes(batch.sequence()) && !knows(partition, writer)) {
-            return false;
+            return OVERTAKES;
         }
         refusals.remove(writer);
-        return true;
+        return earliest == null && mayOvertake ? MAY_OVERTAKE : batch.admission();
     }
 
     private static Writer writerOf(IncomingBatch batch) {

@@ -7,16 +7,11 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /** Takes the batches of Produce requests to the partitions of one shard. Owned by the shard. */
 record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder order) {
-    private static final Admission.Refused OVERTAKES = new Admission.Refused(
-            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "an earlier batch of the producer has to be sent again", List.of());
-
     /**
      * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
      * short time.
@@ -51,7 +46,7 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
 
     private void appendNow(
             Partition partition, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
-        Admission admission = order.admits(partition, batch) ? batch.admission() : OVERTAKES;
+        Admission admission = order.admit(partition, batch, turn);
         if (admission instanceof Admission.Refused refused) {
             table.refuse(batch.partition(), refused, batch.sentBytes(), to);
             return;

@@ -121,6 +121,32 @@ class RetryOrderTest {
         assertOnlyTheRetryComesFirst();
     }
 
+    private void takeOverFromAnotherLeader() {
+        ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1, 2);
+        topic.elect(2);
+        broker.advance(600_000);
+        topic.leadAgain();
+    }
+
+    @Test
+    void aBatchThatWentToTheFormerLeaderComesFirst() {
+        takeOverFromAnotherLeader();
+
+        assertThat(send(1)).isEqualTo(NOT_LEADER_OR_FOLLOWER);
+        assertThat(send(2)).isEqualTo(OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(List.of(send(0), send(1), send(2))).containsOnly(NONE);
+    }
+
+    @Test
+    void anExpiredProducerNeedsOneRetryAndOnlySoonAfterAnElection() {
+        takeOverFromAnotherLeader();
+
+        assertThat(List.of(send(8), send(8), send(9))).containsExactly(NOT_LEADER_OR_FOLLOWER, NONE, NONE);
+        assertThat(send(Requests.PRODUCE, request(PRODUCER + 1, 0, 0))).isEqualTo(NONE);
+        broker.advance(121_000);
+        assertThat(send(Requests.PRODUCE, request(PRODUCER + 2, 0, 8))).isEqualTo(NONE);
+    }
+
     @Test
     void aBatchThatFoundTooFewReplicasComesFirstOnAnyConnection() {
         new ReplicatedTopic(broker, 2, 1);
