@@ -15,8 +15,10 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.KafkaVariables;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import io.ottla.wire.api.ErrorCode;
@@ -252,6 +254,18 @@ class DeclaredAtStartTest {
             DeclaringUser.at(node).ask(brokers -> Topics.delete(brokers, id, 60_000));
 
             assertThat(firstAnswer("small").partitions()).hasSize(2);
+        }
+    }
+
+    @Test
+    void theAuditLogHasTheRightsThatANodeAddsButNotItsTopics() throws Exception {
+        try (LogLines log = new LogLines(AuditLine.LOGGER);
+                Ottla node = Ottla.start(declaring(single(), fileWith(SHOP)).build())) {
+            assertThat(firstAnswer("undeclared").partitions()).hasSize(1);
+            assertThat(log.everything()).contains("acl-created", "password-set").doesNotContain("topic-created");
+
+            DeclaringUser.at(node).applyWith(0, topic("asked", ""));
+            assertThat(log.everything()).containsOnlyOnce("topic-created");
         }
     }
 }

@@ -16,6 +16,7 @@ public final class AuditLine {
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
     private final JsonObject fields = new JsonObject();
+    private boolean isRoutine;
 
     AuditLine() {}
 
@@ -46,11 +47,21 @@ public final class AuditLine {
         return this;
     }
 
+    /** Marks a change that only the level DEBUG shows. */
+    AuditLine routine() {
+        isRoutine = true;
+        return this;
+    }
+
     static String cut(String text) {
         return text == null || text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX) + "...";
     }
 
     public void write() {
-        LOG.info("{}", fields);
+        if (isRoutine) {
+            LOG.debug("{}", fields);
+        } else {
+            LOG.info("{}", fields);
+        }
     }
 }

@@ -97,11 +97,12 @@ final class MetadataLines {
                     .with("from", topic.partitions().size())
                     .with("to", count));
         } else {
-            lines.add(actor.did("topic-created")
+            AuditLine created = actor.did("topic-created")
                     .with("topic", name)
                     .with("partitions", count)
                     .with("replicas", last.replicas().size())
-                    .with("settings", settingsOfNewTopics.get(name)));
+                    .with("settings", settingsOfNewTopics.get(name));
+            lines.add(actor.user() == null ? created.routine() : created);
         }
     }
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.ottla.broker.security.audit.AuditLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -24,6 +25,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     final boolean traces = Boolean.getBoolean("ottla.trace");
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.ottla");
     private final Level levelBefore = logger.getLevel();
+    private final Logger audit = (Logger) LoggerFactory.getLogger(AuditLine.LOGGER);
     private final LongSupplier clockMs;
     private final List<String> errors = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -36,6 +38,8 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         logger.setLevel(traces ? Level.INFO : Level.ERROR);
         logger.setAdditive(false);
         logger.addAppender(this);
+        audit.setAdditive(false);
+        audit.addAppender(this);
     }
 
     void comesFrom(SimulatedProcess process) {
@@ -93,6 +97,8 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
     @Override
     public void close() {
+        audit.detachAppender(this);
+        audit.setAdditive(true);
         logger.detachAppender(this);
         logger.setAdditive(true);
         logger.setLevel(levelBefore);
