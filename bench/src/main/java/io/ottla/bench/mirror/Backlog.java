@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -64,12 +63,16 @@ final class Backlog implements AutoCloseable {
                 Map.of("bootstrap.servers", broker.bootstrap()), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** The number of records that a broker has of the topic. */
+    /** The number of records that a broker has in the topics whose names begin with {@link #TOPIC}. */
     static long recordsAt(Admin admin) throws InterruptedException {
-        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
-                .boxed()
-                .collect(Collectors.toMap(index -> new TopicPartition(TOPIC, index), index -> OffsetSpec.latest()));
         try {
+            List<String> names = admin.listTopics().names().get().stream()
+                    .filter(name -> name.startsWith(TOPIC))
+                    .toList();
+            Map<TopicPartition, OffsetSpec> ends = admin.describeTopics(names).allTopicNames().get().values().stream()
+                    .flatMap(topic ->
+                            topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition())))
+                    .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
             return admin.listOffsets(ends).all().get().values().stream()
                     .mapToLong(end -> end.offset())
                     .sum();

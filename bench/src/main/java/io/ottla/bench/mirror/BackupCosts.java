@@ -14,18 +14,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 
-/** Saves and restores the backlog that MirrorMaker 2 copies, and as many records in 10,000 partitions. */
+/** Saves and restores a backlog that MirrorMaker 2 copies too: in 6 partitions, and in 10,000. */
 public final class BackupCosts {
     private static final int USUAL_ROUNDS = 3;
     private static final int MANY_TOPICS = 100;
@@ -34,9 +30,6 @@ public final class BackupCosts {
 
     private final Figures figures = new Figures();
     private final Path folder;
-
-    /** The figures of MirrorMaker, which stand beside each rate. */
-    private final Figures ofCopier = new Figures();
 
     private BackupCosts(Path folder) {
         this.folder = folder;
@@ -54,12 +47,6 @@ public final class BackupCosts {
     private void run(int rounds) throws IOException, InterruptedException, ExecutionException {
         try (Backlog source = new Backlog(folder.resolve("kafka"))) {
             for (int round = 0; round < rounds; round++) {
-                Path ofTurn = Files.createTempDirectory(folder, "turn");
-                settleDisk();
-                new MirrorCosts(source).turn(TargetKind.REFERENCE, ofTurn, ofCopier);
-                TemporaryFolders.delete(List.of(ofTurn));
-            }
-            for (int round = 0; round < rounds; round++) {
                 turn("6 partitions: ", source.broker);
             }
         }
@@ -73,17 +60,27 @@ public final class BackupCosts {
         System.out.print(figures.table());
     }
 
-    private void turn(String title, Target source) throws IOException, InterruptedException, ExecutionException {
+    private double rateOfMirrorMaker(Target source) throws IOException, InterruptedException {
+        Path ofTurn = Files.createTempDirectory(folder, "turn");
+        Figures measured = new Figures();
+        settleDisk();
+        new MirrorCosts(source).turn(TargetKind.REFERENCE, ofTurn, measured);
+        TemporaryFolders.delete(List.of(ofTurn));
+        return measured.medianOf(MirrorCosts.RATE, TargetKind.REFERENCE);
+    }
+
+    private void turn(String title, Target source) throws IOException, InterruptedException {
+        double copierRate = rateOfMirrorMaker(source);
         Path ofTurn = Files.createTempDirectory(folder, "turn");
         Path store = ofTurn.resolve("store");
         BackupCommand backup = BackupCommand.at(store.toString());
-        addRate(title + "backup", seconds(backup.on(source.bootstrap()), "create"));
+        addRate(title + "backup", seconds(backup.on(source.bootstrap()), "create"), copierRate);
         long objects = objectsIn(store);
         figures.add(title + "run without news, s", TargetKind.OTTLA, seconds(backup.on(source.bootstrap()), "create"));
         figures.add(title + "run without news, objects", TargetKind.OTTLA, (double) (objectsIn(store) - objects));
         try (Target target = TargetKind.OTTLA.create(TargetSettings.in(ofTurn.resolve("target")))) {
             target.start();
-            addRate(title + "restore", seconds(backup.on(target.bootstrap()), "restore"));
+            addRate(title + "restore", seconds(backup.on(target.bootstrap()), "restore"), copierRate);
             requireAllRecords(target);
             target.kill();
         }
@@ -91,9 +88,9 @@ public final class BackupCosts {
         System.err.println("after a turn:\n" + figures.table());
     }
 
-    private void addRate(String name, double seconds) {
+    private void addRate(String name, double seconds, double copierRate) {
         figures.add(name + ", MB/s", TargetKind.OTTLA, MEGABYTES / seconds);
-        figures.add(name + ", MB/s", TargetKind.REFERENCE, ofCopier.medianOf(MirrorCosts.RATE, TargetKind.REFERENCE));
+        figures.add(name + ", MB/s", TargetKind.REFERENCE, copierRate);
     }
 
     /** The time of the whole command, with the start of its JVM. */
@@ -119,7 +116,7 @@ public final class BackupCosts {
         List<byte[]> values = Payload.values(1_000, Backlog.RECORD_BYTES);
         int records = Backlog.RECORDS / MANY_TOPICS;
         for (int number = 0; number < MANY_TOPICS; number++) {
-            String topic = "topic-" + number;
+            String topic = Backlog.TOPIC + "-" + number;
             // A producer slows down with each partition that it knows.
             try (Admin admin = Backlog.admin(broker);
                     var producer = Backlog.producer(broker)) {
@@ -134,20 +131,9 @@ public final class BackupCosts {
         }
     }
 
-    private static void requireAllRecords(Target broker) throws ExecutionException, InterruptedException {
+    private static void requireAllRecords(Target broker) throws InterruptedException {
         try (Admin admin = Backlog.admin(broker)) {
-            Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-            for (var topic : admin.describeTopics(admin.listTopics().names().get())
-                    .allTopicNames()
-                    .get()
-                    .values()) {
-                topic.partitions()
-                        .forEach(each ->
-                                ends.put(new TopicPartition(topic.name(), each.partition()), OffsetSpec.latest()));
-            }
-            long records = admin.listOffsets(ends).all().get().values().stream()
-                    .mapToLong(end -> end.offset())
-                    .sum();
+            long records = Backlog.recordsAt(admin);
             if (records != Backlog.RECORDS) {
                 throw new IllegalStateException(records + " of " + Backlog.RECORDS + " records were restored");
             }

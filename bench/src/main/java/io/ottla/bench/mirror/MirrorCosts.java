@@ -29,9 +29,9 @@ public final class MirrorCosts {
 
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
 
-    private final Backlog source;
+    private final Target source;
 
-    MirrorCosts(Backlog source) {
+    MirrorCosts(Target source) {
         this.source = source;
     }
 
@@ -39,7 +39,7 @@ public final class MirrorCosts {
         new Launcher(Installation.ottlaHome()).prepare();
         Path folder = Files.createTempDirectory("ottla-bench");
         try (Backlog source = new Backlog(folder)) {
-            Turns.run(arguments, new MirrorCosts(source)::turn);
+            Turns.run(arguments, new MirrorCosts(source.broker)::turn);
         }
         TemporaryFolders.delete(List.of(folder));
     }
@@ -48,8 +48,7 @@ public final class MirrorCosts {
         TargetSettings settings =
                 TargetSettings.in(folder).with(ReferenceJvm.STOCK).with("auto.create.topics.enable", "false");
         if (kind == TargetKind.OTTLA) {
-            try (Target target =
-                    kind.create(settings.with("ottla.mirror.old.bootstrap.servers", source.broker.bootstrap()))) {
+            try (Target target = kind.create(settings.with("ottla.mirror.old.bootstrap.servers", source.bootstrap()))) {
                 target.start();
                 Process start = mirror(target, "start", "old", "--topics", Backlog.TOPIC);
                 measure(target, List.of(target.pid()), figures);
@@ -65,6 +64,7 @@ public final class MirrorCosts {
                 measure(target, List.of(target.pid(), copier.pid()), figures);
             } finally {
                 copier.destroyForcibly().waitFor();
+                target.kill();
             }
         }
     }
@@ -85,14 +85,18 @@ public final class MirrorCosts {
 
     static long await(Admin admin, long records) throws InterruptedException {
         long begunNs = System.nanoTime();
-        long found = Backlog.recordsAt(admin);
-        for (; found < records; found = Backlog.recordsAt(admin)) {
+        while (true) {
+            long askedNs = System.nanoTime();
+            long found = Backlog.recordsAt(admin);
+            if (found >= records) {
+                return found;
+            }
             if (System.nanoTime() - begunNs > PATIENCE_NS) {
                 throw new IllegalStateException("only " + found + " records were copied");
             }
-            Thread.sleep(50);
+            // To count thousands of partitions takes CPU time from the copier.
+            Thread.sleep(Math.clamp(2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNs), 50, 2_000));
         }
-        return found;
     }
 
     /** The time from a producer's move, at which the command is typed, to its first acknowledgement. */
@@ -135,7 +139,7 @@ public final class MirrorCosts {
                 old.bootstrap.servers=%s
                 new.bootstrap.servers=%s
                 old->new.enabled=true
-                old->new.topics=%s
+                old->new.topics=%s.*
                 emit.heartbeats.enabled=false
                 offset-syncs.topic.location=target
                 replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
@@ -150,7 +154,7 @@ public final class MirrorCosts {
                 status.storage.replication.factor=1
                 config.storage.replication.factor=1
                 """.formatted(
-                        source.broker.bootstrap(),
+                        source.bootstrap(),
                         target.bootstrap(),
                         Backlog.TOPIC,
                         Runtime.getRuntime().availableProcessors()));
