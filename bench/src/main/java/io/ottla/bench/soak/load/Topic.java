@@ -16,11 +16,13 @@ record Topic(String name, int partitionCount, Map<String, String> configs) {
     static final Topic TIERED = expiring("tiered", 2)
             .with("remote.storage.enable", "true")
             .with("segment.ms", "5000")
-            .with("local.retention.ms", "5000");
+            .with("local.retention.ms", "5000")
+            .with("flush.messages", "1");
     static final Topic COMPACTED = new Topic("compacted", 2, Map.of("cleanup.policy", "compact"))
             .with("segment.ms", "3000")
             .with("min.cleanable.dirty.ratio", "0.01")
-            .with("delete.retention.ms", "20000");
+            .with("delete.retention.ms", "20000")
+            .with("flush.messages", "1");
 
     /** The partitions that the writers fill. */
     static final List<TopicPartition> WRITTEN = Stream.of(PLAIN, TIERED)
