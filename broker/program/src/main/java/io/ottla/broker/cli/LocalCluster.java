@@ -149,14 +149,8 @@ final class LocalCluster {
     void stop() throws InterruptedException {
         isStopping = true;
         launchEnded.await();
-        List<Process> running = nodes.stream()
-                .filter(LocalNode::isAlive)
-                .map(LocalNode::process)
-                .toList();
-        running.forEach(Process::destroy);
-        for (Process process : running) {
-            process.waitFor();
-        }
+        nodes.stream().filter(LocalNode::isAlive).map(LocalNode::process).forEach(Process::destroy);
+        nodes.forEach(LocalNode::awaitEnd);
     }
 
     List<LocalNode> nodes() {

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A node of a {@link LocalCluster}, in a process of its own. Its folder has the settings, the log and the data:
@@ -22,10 +23,11 @@ import java.util.Optional;
  *   cluster/node-1/server.properties
  *                  ottla.log
  *                  ottla.previous.log   the log of the previous start
+ *                  pid                  the id of the process, while it runs
  *                  data/
  * </pre>
  *
- * <p>For use by one thread. Any thread may call {@link #isAlive} and {@link #process}.
+ * <p>For use by one thread. Any thread may call {@link #isAlive}, {@link #process} and {@link #awaitEnd}.
  */
 final class LocalNode {
     /** Removed from the node's messages, since {@code ottla cluster} begins its own messages with it. */
@@ -40,6 +42,7 @@ final class LocalNode {
     private final Path folder;
     private final Path launcher;
     private volatile Process process;
+    private volatile CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
     /** @param launcher the script {@code bin/ottla} */
     LocalNode(int id, int port, Path folder, Path launcher) {
@@ -96,6 +99,7 @@ final class LocalNode {
 
     /** Starts the process, without waiting for it. */
     void start() throws IOException {
+        awaitEnd();
         if (Files.exists(log())) {
             // The old log may tell why the node has ended.
             Files.move(log(), folder.resolve("ottla.previous.log"), StandardCopyOption.REPLACE_EXISTING);
@@ -109,6 +113,18 @@ final class LocalNode {
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())
                 .start();
+        Path pid = folder.resolve("pid");
+        try {
+            Files.writeString(pid, process.pid() + "\n");
+        } finally {
+            // Another program may get this id later, and must not be killed in the node's place.
+            ended = process.onExit().thenApply(gone -> pid.toFile().delete());
+        }
+    }
+
+    /** Waits until the last process has ended, and the file with its id is removed. */
+    void awaitEnd() {
+        ended.join();
     }
 
     /** True once the node serves clients. Stays true after its end, until the next start. */

@@ -215,6 +215,19 @@ class LocalClusterTest {
     }
 
     @Test
+    void theProcessIdIsInAFileOnlyWhileTheNodeRuns() throws Exception {
+        Path launcher = Files.writeString(temp.resolve("launcher"), "read line");
+        LocalNode node = new LocalNode(1, PORT, temp, launcher);
+        node.start();
+        assertThat(temp.resolve("pid")).hasContent(String.valueOf(node.process().pid()));
+
+        node.process().destroyForcibly();
+        node.awaitEnd();
+
+        assertThat(temp.resolve("pid")).doesNotExist();
+    }
+
+    @Test
     void theReasonOfAFailedStartHasNoSecondPrefix() throws Exception {
         Path launcher = Files.writeString(temp.resolve("launcher"), "echo 'ottla: cannot start: disk full'");
         LocalNode node = new LocalNode(1, PORT, Files.createDirectory(temp.resolve("node-1")), launcher);
