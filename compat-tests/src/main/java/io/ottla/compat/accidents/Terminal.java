@@ -34,11 +34,15 @@ record Terminal(Path home, String bootstrap) {
         return ToolProcess.run(command(line), null, AT_MOST);
     }
 
-    /** Leaves out {@code disk-fills} only on a machine whose own disk is nearly full. */
     String statusLine() {
+        return "ottla status --bootstrap-server " + bootstrap + statusOptions();
+    }
+
+    /** Leaves out {@code disk-fills} only on a machine whose own disk is nearly full. */
+    String statusOptions() {
         File disk = home.toFile();
         boolean isNearlyFull = disk.getUsableSpace() < disk.getTotalSpace() / 8;
-        return "ottla status --bootstrap-server " + bootstrap + (isNearlyFull ? " --ignore disk-fills" : "");
+        return isNearlyFull ? " --ignore disk-fills" : "";
     }
 
     StatusAnswer status() {
