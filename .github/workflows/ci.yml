@@ -1,0 +1,44 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # .ci/run installs packages of Debian 12, as root. This image is that system with Git and Node.js.
+      image: node:22-bookworm
+      # The tests mount disks, make network namespaces and run Podman. So use only runners that are discarded after a job.
+      options: --privileged --init
+      # Podman cannot keep its layers on the container's own overlay.
+      volumes:
+        - /var/lib/containers
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          # The plan of the tests compares the sources with those of the former release.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@dd06d9cba3e5552c54d9f8ea23572deb30010f7c # v6.0.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - name: Give the checkout to root, for Git and for tests in user namespaces
+        run: chown -R root:root .
+      - run: .ci/install maven
+      - run: .ci/run
