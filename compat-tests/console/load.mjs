@@ -58,7 +58,7 @@ export async function startBroker (options = []) {
     await broker.pause()
     await rm(data, { recursive: true, force: true })
   }
-  await broker.start(['--set', 'ottla.console.writes=all', ...options])
+  await broker.start(['--set', 'ottla.console.writes=admin', ...options])
   return broker
 }
 

@@ -220,7 +220,7 @@ final class OttlaKeys {
                 return writes;
             }
         }
-        throw SettingsException.wrong(Writes.KEY, text, "none, messages or all");
+        throw SettingsException.wrong(Writes.KEY, text, "none, messages, all or admin");
     }
 
     private static Endpoint endpoint(String key, String text, String allowed) {

@@ -21,7 +21,7 @@ final class ConsoleOption {
 
     static OptionSpec writesSpec() {
         return OptionSpec.builder(WRITES)
-                .description("With --console: lets its users change topics, settings, offsets and rights.")
+                .description("With --console: lets its users change topics, settings, offsets and schemas.")
                 .build();
     }
 

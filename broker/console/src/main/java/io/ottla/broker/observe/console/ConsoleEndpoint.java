@@ -160,10 +160,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
      */
     public void serve(
             int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security, OwnFacts own, Writes allowed) {
-        if (allowed == Writes.ALL && logins.isEmpty() && !address().getAddress().isLoopbackAddress()) {
+        if (allowed.includes(Writes.ALL)
+                && logins.isEmpty()
+                && !address().getAddress().isLoopbackAddress()) {
             LOG.warn(
-                    "Anyone who reaches the console can change settings and offsets. Use a listener with logins, or let"
-                            + " ottla.console.listener begin with localhost");
+                    "Anyone who reaches the console can change {}. Use a listener with logins, or let"
+                            + " ottla.console.listener begin with localhost",
+                    allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         Optional<Users<Api>> users = logins.map(

@@ -26,8 +26,10 @@ const clientsOf = ({ entity }) => Object.keys(ENTITIES).filter(type => type in e
 const limitOf = (key, value) => (value === null ? h('i', { class: 'quiet' }, 'not set')
   : key.endsWith('byte_rate') ? `${bytes(Number(value))}/s` : `${value} ${QUOTA_UNITS[key] ?? ''}`)
 
-/** A column with a button for each row. Left out unless changes are switched on. */
-const offerColumn = (text, change) => (writes === 'all' ? [['Edit', row => offer(text, () => change(row)), 'number']] : [])
+const offerToAdmin = (text, change) => (writes === 'admin' ? offer(text, change) : null)
+
+/** A column with a button for each row. Left out unless these changes are switched on. */
+const offerColumn = (text, change) => (writes === 'admin' ? [['Edit', row => offerToAdmin(text, () => change(row)), 'number']] : [])
 
 const aclColumns = () => [
   ['User', acl => principalLink(acl.principal)],
@@ -53,8 +55,11 @@ const accessTabs = current => h('div', { class: 'tabs', role: 'navigation', 'ari
 /** Each list needs a right of its own, so a refused one still leads to the others. */
 const accessRefusal = path => reason => [accessTabs(path), head(ACCESS_PAGES[path]), h('p', { class: 'none' }, `Hidden, since ${plain(reason)}`)]
 
+const adminNote = () => writes !== 'admin' && h('p', { class: 'quiet' },
+  'To change users, ACLs and quotas here, start the broker with ', h('code', null, 'ottla.console.writes=admin'), '.')
+
 function accessList (path, action, content) {
-  const listed = list(ACCESS_PAGES[path], path, { values: {}, fields: action }, it => [authorizerNote(it), content(it)])
+  const listed = list(ACCESS_PAGES[path], path, { values: {}, fields: action }, it => [authorizerNote(it), content(it), adminNote()])
   return { ...listed, show: it => [accessTabs(path), listed.show(it)], showRefusal: accessRefusal(path) }
 }
 
@@ -63,15 +68,15 @@ function openUser (event) {
   goTo(userHash(event.target.elements.user.value.trim()))
 }
 
-const users = () => accessList('users', () => offer('New user', () => passwordChange()), it => [
+const users = () => accessList('users', () => offerToAdmin('New user', () => passwordChange()), it => [
   h('form', { onsubmit: openUser }, field('User', { name: 'user', required: true, placeholder: 'any name, listed or not' }), h('button', null, 'What may this user do?')),
   table([['User', one => userLink(one.name)], ['SCRAM passwords', passwordsOf], ['ACLs', one => whole.format(one.aclCount), 'number'],
     ['Quotas', one => known(one.quotaCount, whole.format), 'number']], it.users, one => one.name, 'No user with a password, an ACL or a quota found')
 ])
 
-const acls = () => accessList('acls', () => offer('Add ACLs', () => aclCreation()), it => aclTable(it.acls))
+const acls = () => accessList('acls', () => offerToAdmin('Add ACLs', () => aclCreation()), it => aclTable(it.acls))
 
-const quotas = () => accessList('quotas', () => offer('Set a quota', () => quotaChange({ entity: { user: null } })), it => quotaTable(it.quotas))
+const quotas = () => accessList('quotas', () => offerToAdmin('Set a quota', () => quotaChange({ entity: { user: null } })), it => quotaTable(it.quotas))
 
 class User {
   wanted = { kind: 'TOPIC', resource: '', host: '' }
@@ -110,9 +115,9 @@ class User {
     const isOne = name !== '*'
     return [
       accessTabs('users'),
-      head(this.title, it.authorizer !== 'none' && offer('Add ACLs', () => aclCreation(name)),
-        offer('Set a quota', () => quotaChange({ entity: { user: isOne ? name : null } })), isOne && offer('Set a password', () => passwordChange(name)),
-        it.mechanisms.length > 0 && offer('Delete user', () => userDeletion(name))),
+      head(this.title, it.authorizer !== 'none' && offerToAdmin('Add ACLs', () => aclCreation(name)),
+        offerToAdmin('Set a quota', () => quotaChange({ entity: { user: isOne ? name : null } })), isOne && offerToAdmin('Set a password', () => passwordChange(name)),
+        it.mechanisms.length > 0 && offerToAdmin('Delete user', () => userDeletion(name))),
       h('p', null, quiet('SCRAM passwords: '), passwordsOf(it)),
       section('What may this user do?', this.showRights(it)),
       section('ACLs', aclTable(it.acls), more(it.aclCount - it.acls.length, '')),

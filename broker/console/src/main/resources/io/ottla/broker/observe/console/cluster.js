@@ -39,7 +39,7 @@ const brokers = it => table([['Broker', broker => broker.id], ['Address', broker
   ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
   ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
   ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number'],
-  ...writes === 'all' ? [['Settings', broker => offer('Change', () => settingChange(`brokers/${broker.id}`, `broker ${broker.id}`)), 'number']] : []],
+  ...canChange() ? [['Settings', broker => offer('Change', () => settingChange(`brokers/${broker.id}`, `broker ${broker.id}`)), 'number']] : []],
 it.brokers, broker => broker.id)
 
 const controllers = it => (it.controllerProblem ? h('p', { class: 'bad' }, it.controllerProblem) : table([['Node', controller => controller.id],

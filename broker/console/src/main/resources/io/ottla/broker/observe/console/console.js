@@ -28,7 +28,7 @@ function draw (content) {
 
 function show (answer) {
   draw(page.show(answer))
-  document.getElementById('locked').hidden = writes === 'all'
+  document.getElementById('locked').hidden = canChange()
   document.getElementById('subjects').hidden = !hasSchemas
   say('')
 }

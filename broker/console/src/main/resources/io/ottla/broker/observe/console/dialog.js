@@ -10,7 +10,7 @@ const areSettingsDue = askedAt => Date.now() > askedAt + 10 * INTERVAL_MS || ask
 const announce = (...words) => document.getElementById('outcome').replaceChildren(h('p', null, words))
 
 /** A button that opens the dialog of a change. Left out unless changes are switched on. */
-const offer = (text, change) => (writes === 'all' ? button(text, () => new Dialog(text, change()).open()) : null)
+const offer = (text, change) => (canChange() ? button(text, () => new Dialog(text, change()).open()) : null)
 
 /**
  * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:

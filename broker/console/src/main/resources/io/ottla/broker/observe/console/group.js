@@ -39,7 +39,7 @@ function abandoned (it) {
   const tool = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' }[it.type] ?? 'groups'
   const command = () => h('code', null, `ottla ${tool} --bootstrap-server HOST:PORT --delete --group=${nameOf(it.name) === it.name ? shellWord(it.name) : 'NAME'}`)
   return h('p', { class: 'none' }, it.memberCount === 0 && it.lag > 0 &&
-    ['The group has no members. If it is no longer needed, delete it', writes === 'all' ? '.' : [': ', command()]])
+    ['The group has no members. If it is no longer needed, delete it', canChange() ? '.' : [': ', command()]])
 }
 
 const shellWord = text => (/^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`)

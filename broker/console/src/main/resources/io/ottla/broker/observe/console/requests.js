@@ -6,8 +6,10 @@ const PATIENCE_MS = 60000
 
 const part = encodeURIComponent
 
-/** The changes that the broker allows: none, messages or all. Each answer for a page tells it. */
+/** The changes that the broker allows: none, messages, all or admin. Each answer for a page tells it. */
 let writes = 'none'
+
+const canChange = () => writes === 'all' || writes === 'admin'
 
 /** True if the broker has a schema registry. Each answer for a page tells this, too. */
 let hasSchemas = false

@@ -29,7 +29,7 @@ class AccessChangesTest {
     @BeforeAll
     void start() throws Exception {
         broker = Ottla.start(ActionsTest.withConsole()
-                .set(Writes.KEY, "all")
+                .set(Writes.KEY, "admin")
                 .set("authorizer.class.name", AccessKeys.STANDARD)
                 .set("allow.everyone.if.no.acl.found", "true")
                 .build());

@@ -65,10 +65,6 @@ class ActionsTest {
                     "topics/t/emptying",
                     "topics/t/partitions",
                     "subjects",
-                    "acls",
-                    "quotas",
-                    "users",
-                    "users/u/deletion",
                     "topics/t/settings",
                     "brokers/1/settings",
                     "groups/g/offsets",
@@ -148,6 +144,14 @@ class ActionsTest {
             assertThat(log.everything())
                     .contains("brokers/1/settings", "is a secret")
                     .doesNotContain("sesame");
+        }
+    }
+
+    @Test
+    void theLevelAllChangesNoUsersAndRights() throws Exception {
+        assertAnswer(user.apply("users", "{'name':'admin','password':'mine'}"), 403, "ottla.console.writes=admin");
+        for (String action : List.of("acls", "quotas", "users/admin/deletion")) {
+            assertAnswer(user.apply(action, "{}"), 403, "ottla.console.writes=admin");
         }
     }
 }

@@ -77,7 +77,7 @@ class LoginTest {
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:admin")
                 .set("ottla.console.listener", ":0")
-                .set("ottla.console.writes", "all")
+                .set("ottla.console.writes", "admin")
                 .set("ottla.schemas.listener", ":0")
                 .build());
         admin = ConsoleUser.of(broker, "admin", "of-admin");

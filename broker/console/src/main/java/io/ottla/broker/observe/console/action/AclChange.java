@@ -52,6 +52,11 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     }
 
     @Override
+    public Writes level() {
+        return Writes.ADMIN;
+    }
+
+    @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         Edit edit = Edit.in(wish);
         new Operator(client).requireAlterOnCluster();

@@ -12,4 +12,9 @@ interface Action {
 
     /** Carries a plan out, and returns what was done. */
     JsonObject apply(Fields plan) throws IOException, Refusal;
+
+    /** The lowest level that allows this change. */
+    default Writes level() {
+        return Writes.ALL;
+    }
 }

@@ -74,7 +74,7 @@ public record Actions(
             case "users/NAME/deletion" -> new UserDeletion(client, route.name());
             default -> throw new Refusal(405, "only GET is answered here");
         };
-        writes.require(Writes.ALL);
+        writes.require(action.level());
         return action;
     }
 

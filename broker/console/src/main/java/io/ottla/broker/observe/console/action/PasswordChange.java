@@ -15,6 +15,11 @@ import java.util.List;
  */
 record PasswordChange(ClusterClient client) implements Action {
     @Override
+    public Writes level() {
+        return Writes.ADMIN;
+    }
+
+    @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         wish.allow("name", "password");
         new Operator(client).requireAlterOnCluster();

@@ -17,6 +17,11 @@ import java.util.Set;
 /** Sets or removes one quota, and leaves all others as they are. */
 record QuotaChange(ClusterClient client) implements Action {
     @Override
+    public Writes level() {
+        return Writes.ADMIN;
+    }
+
+    @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         return send(wish, true);
     }

@@ -12,6 +12,11 @@ import java.util.Set;
 /** Deletes all passwords of a user of SCRAM. Its ACLs and quotas stay, since the name may have another way to log in. */
 record UserDeletion(ClusterClient client, String user) implements Action {
     @Override
+    public Writes level() {
+        return Writes.ADMIN;
+    }
+
+    @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         wish.allowNone();
         new Operator(client).requireAlterOnCluster();

@@ -7,7 +7,10 @@ import java.util.Locale;
 public enum Writes {
     NONE,
     MESSAGES,
-    ALL;
+    /** Released without the changes of {@link #ADMIN}, so an upgrade must not let it include them. */
+    ALL,
+    /** Also users, ACLs and quotas. A password or a right reaches beyond the console. */
+    ADMIN;
 
     public static final String KEY = "ottla.console.writes";
 
@@ -16,9 +19,13 @@ public enum Writes {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    public boolean includes(Writes other) {
+        return compareTo(other) >= 0;
+    }
+
     /** Refuses a request that needs a higher level. */
     public void require(Writes needed) throws Refusal {
-        if (compareTo(needed) < 0) {
+        if (!includes(needed)) {
             throw new Refusal(
                     Refusal.FORBIDDEN, "this is switched off: start the broker with " + KEY + "=" + needed.value());
         }
