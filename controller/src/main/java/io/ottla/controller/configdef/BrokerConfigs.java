@@ -251,6 +251,13 @@ public final class BrokerConfigs {
         return keys;
     }
 
+    /** The broker keys that set the default of a topic key. */
+    public static List<String> brokerKeysOfTopic(String name) {
+        return TOPIC_SYNONYMS.getOrDefault(name, List.of()).stream()
+                .map(Synonym::name)
+                .toList();
+    }
+
     /** The first of the broker keys that set the default of a topic key. */
     public static Optional<String> brokerKeyOfTopic(String name) {
         return Optional.ofNullable(TOPIC_SYNONYMS.get(name))
@@ -258,7 +265,7 @@ public final class BrokerConfigs {
     }
 
     /** The broker key that sets the default of a group key. */
-    static Optional<String> brokerKeyOfGroup(String name) {
+    public static Optional<String> brokerKeyOfGroup(String name) {
         return Optional.ofNullable(GROUP_SYNONYMS.get(name));
     }
 

@@ -41,7 +41,7 @@ public enum ConfigType {
      * @param name the key's name, for the error message
      * @throws InvalidConfigException when the text does not fit the type
      */
-    Object parse(String name, String text) {
+    public Object parse(String name, String text) {
         String trimmed = text.trim();
         try {
             return switch (this) {
@@ -60,7 +60,7 @@ public enum ConfigType {
     }
 
     /** Converts a typed value to text. Does not hide a {@link Secret}. */
-    static String format(Object value) {
+    public static String format(Object value) {
         if (value instanceof List<?> list) {
             return list.stream().map(String::valueOf).collect(Collectors.joining(","));
         }

@@ -13,6 +13,7 @@ import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigType;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
 import io.ottla.controller.decide.TopicNames;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,16 +38,6 @@ import java.util.TreeSet;
 
 /** Reads a cluster's state in few requests. It leaves out the parts that nothing declares, which need further rights. */
 public final class Survey {
-    /** The keys of a broker that give the defaults of {@link Found#GUARDED_KEYS}. */
-    private static final List<String> KEYS_OF_DEFAULTS = List.of(
-            "log.retention.ms",
-            "log.retention.minutes",
-            "log.retention.hours",
-            "log.retention.bytes",
-            "log.cleaner.delete.retention.ms",
-            "log.cleaner.min.compaction.lag.ms",
-            "log.cleanup.policy");
-
     private final BrokerCalls brokers;
 
     public Survey(BrokerCalls brokers) {
@@ -150,26 +140,24 @@ public final class Survey {
 
     /** Asks a broker, since the synonyms in a topic's description lack a retention in hours or minutes. */
     private Map<String, String> topicDefaults(MetadataResponse metadata) {
-        Optional<ConfigValues> values =
-                metadata.brokers().stream().findFirst().flatMap(broker -> defaultsAt(broker.nodeId()));
-        Map<String, String> defaults = new TreeMap<>();
-        values.ifPresent(known -> Found.GUARDED_KEYS.forEach(key -> defaults.put(
-                key,
-                known.get(key) instanceof List
-                        ? String.join(",", known.list(key))
-                        : known.get(key).toString())));
-        return defaults;
+        return metadata.brokers().stream().findFirst().map(broker -> defaultsAt(broker.nodeId())).orElse(Map.of());
     }
 
-    /** Empty if the broker does not tell them. Each reset of such a key then counts as harmful. */
-    private Optional<ConfigValues> defaultsAt(int brokerId) {
+    /** Leaves out those that the broker does not tell. Each reset of such a key then counts as harmful. */
+    private Map<String, String> defaultsAt(int brokerId) {
+        List<String> asked = Found.GUARDED_KEYS.stream().flatMap(key -> BrokerConfigs.brokerKeysOfTopic(key).stream()).toList();
+        Map<String, String> defaults = new TreeMap<>();
         try {
-            return Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), KEYS_OF_DEFAULTS).stream()
-                    .filter(reply -> reply.isOk() && reply.value().entries().size() == KEYS_OF_DEFAULTS.size())
-                    .map(reply -> BrokerConfigs.of(reply.value().values()).topicValues(Map.of()))
-                    .findFirst();
+            for (var reply : Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), asked)) {
+                Map<String, String> told = reply.value().values();
+                ConfigValues values = BrokerConfigs.of(told).topicValues(Map.of());
+                Found.GUARDED_KEYS.stream()
+                        .filter(key -> BrokerConfigs.brokerKeysOfTopic(key).stream().anyMatch(told::containsKey))
+                        .forEach(key -> defaults.put(key, ConfigType.format(values.get(key))));
+            }
+            return defaults;
         } catch (IOException | InvalidConfigException untold) {
-            return Optional.empty();
+            return Map.of();
         }
     }
 

@@ -56,6 +56,9 @@ class PlanRulesTest {
             ''                                      | config: {remote.storage.enable: true}      | 1 | 0
             ''                                      | config: {remote.log.copy.disable: True}    | 1 | 1
             ottla.deletion.protection.enabled: true | config: {}                                 | 1 | 1
+            ottla.value.schema.validation: full     | config: {ottla.value.schema.validation: id} | 1 | 1
+            ottla.key.schema.validation: id         | config: {ottla.key.schema.validation: full} | 1 | 0
+            ottla.key.schema.validation: id         | config: {}                                 | 1 | 1
             leader.replication.throttled.replicas: "*" | config: {ottla.mirror.state: copying}   | 0 | 0
             ''                                      | partitions: 3                              | 1 | 1
             ''                                      | replicas: 3                                | 0 | 0

@@ -36,6 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -232,5 +233,24 @@ class ApplyProgramTest {
         assertThat(admin.export().out()).isEmpty();
         assertThat(admin.applyWith(0, topic("orders", "") + topic(segments.name(), "partitions: 2"), "--force"))
                 .contains("is skipped", "Made 1 change.");
+    }
+
+    @Test
+    void eachSafeguardIsAddedFreelyAndEndsOnlyByForce() {
+        List<String> ofTopic = List.of("flush.messages: 1", "flush.ms: 5", "min.insync.replicas: 2", "max.compaction.lag.ms: 9000",
+                "message.timestamp.type: LogAppendTime", "message.timestamp.before.max.ms: 5", "message.timestamp.after.max.ms: 5",
+                "errors.deadletterqueue.group.enable: true", "ottla.delivery.delay.ms: 5");
+        List<String> ofGroup = List.of("ottla.share.order: key", "share.isolation.level: read_committed", "share.delivery.count.limit: 9",
+                "errors.deadletterqueue.topic.name: dlq.t", "errors.deadletterqueue.copy.record.enable: true");
+        String bare = topic("t", "config: {}") + group("g", "");
+        admin.applyWith(0, bare);
+        admin.applyWith(0, topic("t", "config: {" + String.join(", ", ofTopic) + "}") + group("g", String.join(", ", ofGroup)));
+
+        assertThat(admin.applyWith(1, bare))
+                .contains(Stream.concat(ofTopic.stream(), ofGroup.stream()).map(line -> line.replace(":", " goes from")).toList());
+        admin.applyWith(0, bare, "--force");
+        admin.applyWith(1, topic("t", "config: {unclean.leader.election.enable: true}"));
+        admin.applyWith(0, topic("t", "config: {min.insync.replicas: 1, flush.ms: " + Long.MAX_VALUE + "}"));
+        admin.applyWith(0, bare);
     }
 }

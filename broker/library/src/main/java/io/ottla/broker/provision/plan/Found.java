@@ -1,6 +1,7 @@
 package io.ottla.broker.provision.plan;
 
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ScramMechanism;
@@ -13,7 +14,7 @@ import java.util.SortedSet;
 /**
  * The state of a cluster, as far as it was asked for.
  *
- * @param topicDefaults the values of {@link #GUARDED_KEYS} for a topic without its own; empty if they are unknown
+ * @param topicDefaults the values of {@link #GUARDED_KEYS} for a topic without its own, as far as they are known
  * @param groups the own settings of each group
  * @param scramUsers the mechanisms for which each user has a password
  */
@@ -24,13 +25,11 @@ public record Found(
         List<Acl> acls,
         Map<Entity, Map<String, Double>> quotas,
         Map<String, Set<ScramMechanism>> scramUsers) {
-    /** The keys of topics whose change may delete records, and whose defaults differ between clusters. */
-    public static final List<String> GUARDED_KEYS = List.of(
-            TopicKeys.RETENTION_MS,
-            TopicKeys.RETENTION_BYTES,
-            TopicKeys.DELETE_RETENTION_MS,
-            TopicKeys.COMPACTION_LAG_MS,
-            TopicKeys.CLEANUP_POLICY);
+    /** The keys of topics whose change may do harm, and whose defaults differ between clusters. */
+    public static final List<String> GUARDED_KEYS = Safeguard.OF_TOPICS.keySet().stream()
+            .filter(key -> BrokerConfigs.brokerKeyOfTopic(key).isPresent())
+            .sorted()
+            .toList();
 
     /**
      * @param replicas the numbers of replicas that its partitions have, once the running moves have ended

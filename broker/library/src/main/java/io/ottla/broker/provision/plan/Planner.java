@@ -75,7 +75,8 @@ final class Planner {
         for (Edit<String> edit : edits) {
             Optional<String> after = edit.after()
                     .or(() -> Optional.ofNullable(found.topicDefaults().get(edit.key())));
-            TopicKeys.harm(edit.key(), present.effective(edit.key()), after).ifPresent(harm -> addHarm(topic, harm));
+            Safeguard.harmInTopic(new Edit<>(edit.key(), present.effective(edit.key()), after))
+                    .ifPresent(harm -> addHarm(topic, harm));
         }
     }
 
@@ -108,6 +109,11 @@ final class Planner {
         if (!edits.isEmpty()) {
             var resource = new ConfigResource(ConfigResource.Type.GROUP, group.name());
             changes.add(new Change.Configure(group.place(), resource, edits));
+        }
+        for (Edit<String> edit : edits) {
+            Safeguard.harmInGroup(edit)
+                    .ifPresent(harm ->
+                            harms.add(Problem.lasting(group.place(), "in the group " + group.name() + ", " + harm)));
         }
     }
 
