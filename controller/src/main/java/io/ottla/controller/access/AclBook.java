@@ -1,6 +1,7 @@
 package io.ottla.controller.access;
 
 import io.ottla.wire.io.Uuid;
+import java.util.Collection;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
@@ -34,6 +35,15 @@ public final class AclBook {
         this.byId = byId;
         this.bySubject = bySubject;
         this.countsByKind = countsByKind;
+    }
+
+    /** A book of ACLs whose ids are unknown. */
+    public static AclBook of(Collection<Acl> acls) {
+        AclBook book = EMPTY;
+        for (Acl acl : acls) {
+            book = book.plus(new Uuid(0, book.byId.size()), acl);
+        }
+        return book;
     }
 
     public TreePMap<Uuid, Acl> byId() {
@@ -97,7 +107,7 @@ public final class AclBook {
         if ((found.allowedBits & operation.impliedByBits()) != 0) {
             return Ruling.ACL_ALLOWS;
         }
-        return hasAcl(kind, name) ? Ruling.NO_ACL_ALLOWS : Ruling.NO_ACL;
+        return hasAcl(kind.code(), name) ? Ruling.NO_ACL_ALLOWS : Ruling.NO_ACL;
     }
 
     private static Subject[] subjects(Asker asker, ResourceKind kind) {
@@ -109,8 +119,15 @@ public final class AclBook {
         };
     }
 
-    private boolean hasAcl(ResourceKind kind, String name) {
-        Patterns<Integer> counts = countsByKind.get(kind.code());
+    /** Tells if each resource that {@code acl} is about has some ACL here. */
+    public boolean coversResourcesOf(Acl acl) {
+        // No narrower ACL matches a name with NUL.
+        boolean isMany = acl.isPrefixed() && acl.resourceType() != ResourceKind.CLUSTER.code();
+        return hasAcl(acl.resourceType(), isMany ? acl.resourceName() + '\0' : acl.resourceName());
+    }
+
+    private boolean hasAcl(byte kind, String name) {
+        Patterns<Integer> counts = countsByKind.get(kind);
         if (counts == null) {
             return false;
         }

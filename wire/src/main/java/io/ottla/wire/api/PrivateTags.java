@@ -68,6 +68,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int MIRRORS = 15_020;
 
+    /** Asks as whom the authorizer sees the client, and which of its settings hold for it. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int STANDING = 15_030;
+
     /** Asks what each client has sent to a partition. */
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;

@@ -9,8 +9,12 @@ import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.plan.AclRisks;
+import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
+import io.ottla.broker.provision.plan.Plan;
+import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigType;
@@ -44,8 +48,20 @@ public final class Survey {
         this.brokers = brokers;
     }
 
-    /** Reads what {@link Plan#toMatch} needs. */
-    public Found toMatch(Declared declared) throws IOException {
+    /** Returns {@link Plan#toMatch}, with the risks of its ACLs for the user who asks. */
+    public Plan planToMatch(Declared declared) throws IOException {
+        Found found = toMatch(declared);
+        Plan plan = Plan.toMatch(declared, found);
+        if (plan.changes().stream().noneMatch(Change.OfAcl.class::isInstance)) {
+            return plan;
+        }
+        AclRisks risks = new AclRisks(plan, found.acls());
+        return StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
+                .map(risks::asHarms)
+                .orElseGet(risks::asNotes);
+    }
+
+    private Found toMatch(Declared declared) throws IOException {
         MetadataResponse metadata = metadataOf(declared);
         Map<String, Found.Topic> topics = described(existing(metadata));
         return withUsersAndGroups(declared, topics, topics.isEmpty() ? Map.of() : topicDefaults(metadata));
@@ -140,19 +156,25 @@ public final class Survey {
 
     /** Asks a broker, since the synonyms in a topic's description lack a retention in hours or minutes. */
     private Map<String, String> topicDefaults(MetadataResponse metadata) {
-        return metadata.brokers().stream().findFirst().map(broker -> defaultsAt(broker.nodeId())).orElse(Map.of());
+        return metadata.brokers().stream()
+                .findFirst()
+                .map(broker -> defaultsAt(broker.nodeId()))
+                .orElse(Map.of());
     }
 
     /** Leaves out those that the broker does not tell. Each reset of such a key then counts as harmful. */
     private Map<String, String> defaultsAt(int brokerId) {
-        List<String> asked = Found.GUARDED_KEYS.stream().flatMap(key -> BrokerConfigs.brokerKeysOfTopic(key).stream()).toList();
+        List<String> asked = Found.GUARDED_KEYS.stream()
+                .flatMap(key -> BrokerConfigs.brokerKeysOfTopic(key).stream())
+                .toList();
         Map<String, String> defaults = new TreeMap<>();
         try {
             for (var reply : Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), asked)) {
                 Map<String, String> told = reply.value().values();
                 ConfigValues values = BrokerConfigs.of(told).topicValues(Map.of());
                 Found.GUARDED_KEYS.stream()
-                        .filter(key -> BrokerConfigs.brokerKeysOfTopic(key).stream().anyMatch(told::containsKey))
+                        .filter(key ->
+                                BrokerConfigs.brokerKeysOfTopic(key).stream().anyMatch(told::containsKey))
                         .forEach(key -> defaults.put(key, ConfigType.format(values.get(key))));
             }
             return defaults;

@@ -5,6 +5,7 @@ import static io.ottla.broker.provision.Resources.topic;
 import static io.ottla.broker.provision.Resources.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
 import io.ottla.broker.provision.plan.Plan;
@@ -131,5 +132,17 @@ class PlanRulesTest {
         assertThat(Plan.toMatch(read(user), new Found(Map.of(), Map.of(), Map.of(), acls, Map.of(), Map.of()))
                         .changes())
                 .isEmpty();
+    }
+
+    @Test
+    void risksOfAclsAreNotesWhereTheRulesAreUnknown() {
+        String user = user("a", "authorization: {acls: [{resource: {type: cluster}, operation: All}]}");
+        List<Acl> acls = read(user).users().getFirst().acls().orElseThrow();
+        Plan plan = Plan.toMatch(
+                read(user("a", "authorization: {acls: []}")),
+                new Found(Map.of(), Map.of(), Map.of(), acls, Map.of(), Map.of()));
+
+        assertThat(new AclRisks(plan, acls).asNotes().notes().toString())
+                .contains("User:a loses the right", "the last ACL on the cluster");
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.AclStore;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.access.Standing;
 import io.ottla.wire.header.RequestHeader;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public interface Access {
 
     /** The authorizer's own store of ACLs; empty if requests about ACLs go straight to the cluster's metadata. */
     default Optional<AclStore> ownAcls() {
+        return Optional.empty();
+    }
+
+    /** Empty unless the built-in authorizer decides. */
+    default Optional<Standing> standing() {
         return Optional.empty();
     }
 

@@ -140,7 +140,7 @@ final class ApplyProgram extends ClientCommand {
 
     private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {
         try (CommandClient client = connect(parsed)) {
-            Plan plan = Plan.toMatch(declared, new Survey(client).toMatch(declared));
+            Plan plan = new Survey(client).planToMatch(declared);
             List<Problem> problems = new ArrayList<>(plan.errors());
             if (isOn(parsed, CHECK)) {
                 return new Attempt(plan, problems);

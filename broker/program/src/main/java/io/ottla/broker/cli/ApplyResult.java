@@ -65,6 +65,9 @@ record ApplyResult(Mode mode, Plan plan, List<Change> changes, List<Problem> pro
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(plan.notes());
+        if (problems.isEmpty()) {
+            plan.harms().forEach(harm -> notes.add(harm.toString()));
+        }
         int uncompared = plan.changes().size() - plan.differences().size();
         if (mode == Mode.CHECK && uncompared > 0) {
             notes.add("did not compare " + some(uncompared, "password") + ", since a cluster does not tell them");

@@ -13,11 +13,15 @@ public final class AclWords {
     /** For example, {@code allow User:shop to Write on the topic orders}. */
     public static String of(Acl acl) {
         return permission(acl) + " " + acl.principal() + " to " + operation(acl.operation())
-                + (acl.patternType() == Acl.PREFIXED
-                        ? " on each " + kind(acl.resourceType()) + " that begins with "
-                        : " on the " + kind(acl.resourceType()) + " ")
-                + acl.resourceName()
+                + " on " + resource(acl)
                 + (acl.host().equals(Acl.WILDCARD) ? "" : " from " + acl.host());
+    }
+
+    /** For example, {@code the topic orders}. */
+    static String resource(Acl acl) {
+        String kind = kind(acl.resourceType());
+        return (acl.patternType() == Acl.PREFIXED ? "each " + kind + " that begins with " : "the " + kind + " ")
+                + acl.resourceName();
     }
 
     public static String permission(Acl acl) {

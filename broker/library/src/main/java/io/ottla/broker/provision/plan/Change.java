@@ -101,7 +101,11 @@ public sealed interface Change {
         }
     }
 
-    record AddAcl(String place, String name, Acl acl) implements Change {
+    sealed interface OfAcl extends Change {
+        Acl acl();
+    }
+
+    record AddAcl(String place, String name, Acl acl) implements OfAcl {
         @Override
         public Stage stage() {
             return acl.permissionType() == Acl.DENY ? Stage.ADD_DENIAL : Stage.ADD_GRANT;
@@ -113,7 +117,7 @@ public sealed interface Change {
         }
     }
 
-    record RemoveAcl(String place, String name, Acl acl) implements Change {
+    record RemoveAcl(String place, String name, Acl acl) implements OfAcl {
         @Override
         public Stage stage() {
             return acl.permissionType() == Acl.DENY ? Stage.REMOVE_DENIAL : Stage.REMOVE_GRANT;

@@ -124,4 +124,17 @@ class AccessChangesTest {
                     .containsOnlyOnce(start + "'error':");
         }
     }
+
+    @Test
+    void anAclThatHasBecomeTheLastOneNeedsANewPreview() throws Exception {
+        user.change("acls", acl("add", "TOPIC", "pair"));
+        user.change("acls", acl("add", "TOPIC", "pair").replace("ann", "eve"));
+        user.await("/api/acls?find=pair", "'found':2");
+        String withoutWarning =
+                user.preview("acls", acl("remove", "TOPIC", "pair")).body();
+        user.change("acls", acl("remove", "TOPIC", "pair").replace("ann", "eve"));
+        user.await("/api/acls?find=pair", "'found':1");
+
+        assertAnswer(user.apply("acls", withoutWarning), 409, "other ACLs have changed");
+    }
 }

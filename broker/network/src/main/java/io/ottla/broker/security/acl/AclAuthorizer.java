@@ -10,10 +10,12 @@ import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
+import io.ottla.controller.access.Standing;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.header.RequestHeader;
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -84,6 +86,11 @@ public final class AclAuthorizer implements Authorizer {
                     acls,
                     new Rulings.Question(principal, address, operation, kind, name),
                     () -> authorizer.policy.ruling(acls, asker(), operation, kind, name));
+        }
+
+        @Override
+        public Optional<Standing> standing() {
+            return Optional.of(Standing.of(asker(), authorizer.policy));
         }
 
         @Override

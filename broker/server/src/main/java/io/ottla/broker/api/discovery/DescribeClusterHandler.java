@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.SignsField;
 import io.ottla.broker.observe.status.sign.Viewer;
+import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
  * describes only brokers, and a controller's listener only controllers.
  *
  * <p>A client that may describe the cluster can also ask for the broker's own faults: see {@link SignsField}, and
- * {@link OwnQuestion} for mirrors.
+ * {@link OwnQuestion} for mirrors. {@link StandingField} tells it how the authorizer sees it.
  */
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
@@ -71,6 +72,13 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
                 && context.access().sees(Operation.DESCRIBE)) {
             responder.offload(
                     () -> context.access().run(() -> answerQuestion(context, request, responder), responder::fail));
+            return;
+        }
+        if (request.unknownTaggedFields().contains(StandingField.question())
+                && context.access().sees(Operation.DESCRIBE)) {
+            var standing = context.access().standing().map(StandingField::of);
+            responder.send(answer(context, request)
+                    .unknownTaggedFields(standing.stream().toList()));
             return;
         }
         if (!SignsField.isWanted(request.unknownTaggedFields())

@@ -8,14 +8,13 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.io.Uuid;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells what one user may do, by the rules of the built-in authorizer. Immutable. */
-public final class Permissions {
+final class Permissions {
     static final String USER_PREFIX = "User:";
 
     private static final List<ResourceKind> USUAL_KINDS =
@@ -26,17 +25,13 @@ public final class Permissions {
     private final AclBook book;
 
     /** @param host the user's address; {@code *} for one that no ACL names */
-    public Permissions(AccessPolicy policy, Collection<Acl> all, String user, String host) {
+    Permissions(AccessPolicy policy, Collection<Acl> all, String user, String host) {
         this.policy = policy;
         this.asker = Asker.at(USER_PREFIX + user, host);
-        AclBook relevant = AclBook.EMPTY;
-        for (Acl acl : all) {
-            // Where resources without ACLs are open, an ACL of any other user closes one.
-            if (policy.allowWithoutAcl() || concerns(acl, user)) {
-                relevant = relevant.plus(new Uuid(0, relevant.byId().size()), acl);
-            }
-        }
-        this.book = relevant;
+        // Where resources without ACLs are open, an ACL of any other user closes one.
+        this.book = AclBook.of(all.stream()
+                .filter(acl -> policy.allowWithoutAcl() || concerns(acl, user))
+                .toList());
     }
 
     static boolean concerns(Acl acl, String user) {
@@ -45,19 +40,6 @@ public final class Permissions {
 
     boolean isSuperUser() {
         return policy.superUsers().contains(asker.principal());
-    }
-
-    public boolean mayChangeAcls() {
-        return ruling(Operation.ALTER, Scope.allOf(ResourceKind.CLUSTER)).isAllowed();
-    }
-
-    /** Tells if the ACL is about resources that are open to all users, since they have no ACL so far. */
-    public boolean isOpen(Acl acl) {
-        Asker stranger = new Asker("", Acl.WILDCARD);
-        return Scope.of(acl)
-                .filter(scope -> policy.ruling(book, stranger, Operation.DESCRIBE, scope.kind(), scope.example())
-                        == Ruling.ALLOWED_WITHOUT_ACL)
-                .isPresent();
     }
 
     /** The scopes between which the user's rights may differ. A resource has the rights of the narrowest that covers it. */

@@ -1,7 +1,6 @@
 package io.ottla.broker.observe.console.action;
 
 import io.ottla.broker.observe.console.access.AclJson;
-import io.ottla.broker.observe.console.access.Permissions;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.Acls;
@@ -9,6 +8,9 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.Standing;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         Edit edit = Edit.in(wish);
         new Operator(client).requireAlterOnCluster();
-        Set<Acl> present = new HashSet<>(Refusal.check("ACLs", Acls.all(client)));
+        Set<Acl> present = present();
         if (!present.containsAll(edit.removed())) {
             throw Refusal.notFound("an ACL that is to be removed does not exist");
         }
@@ -71,6 +73,13 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         Edit edit = Edit.in(plan);
+        if (plan.has("warnings") && policy.isPresent()) {
+            for (String warning : warnings(edit, present(), policy.get())) {
+                if (!plan.lists("warnings", warning)) {
+                    throw Refusal.outdated("other ACLs have changed");
+                }
+            }
+        }
         for (Reply<Void> reply : Acls.create(client, edit.added())) {
             Refusal.check("an ACL was not added", reply);
         }
@@ -80,22 +89,27 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
         return edit.toJson();
     }
 
+    private Set<Acl> present() throws IOException, Refusal {
+        return new HashSet<>(Refusal.check("ACLs", Acls.all(client)));
+    }
+
     private List<String> warnings(Edit edit, Set<Acl> present, AccessPolicy rules) {
         Set<Acl> future = new HashSet<>(present);
         future.addAll(edit.added());
         edit.removed().forEach(future::remove);
         String user = new Operator(client).name();
         String host = client.home().address().getAddress().getHostAddress();
-        Permissions before = new Permissions(rules, present, user, host);
-        Permissions after = new Permissions(rules, future, user, host);
+        Standing own = Standing.of(Asker.at("User:" + user, host), rules);
+        AclBook before = AclBook.of(present);
+        AclBook after = AclBook.of(future);
         List<String> warnings = new ArrayList<>();
-        if (before.mayChangeAcls() && !after.mayChangeAcls()) {
+        if (own.mayChangeAcls(before) && !own.mayChangeAcls(after)) {
             warnings.add("You lose the right to change ACLs, so you cannot undo this.");
         }
-        if (edit.added().stream().anyMatch(before::isOpen)) {
+        if (edit.added().stream().anyMatch(acl -> own.leavesOpen(before, acl))) {
             warnings.add("This is the first ACL of a resource that is open to all. Users without an ACL lose it.");
         }
-        if (edit.removed().stream().anyMatch(after::isOpen)) {
+        if (edit.removed().stream().anyMatch(acl -> own.leavesOpen(after, acl))) {
             warnings.add("This is the last ACL of a resource. All users may then do everything with it.");
         }
         if (!edit.added().stream().allMatch(acl -> acl.host().matches("[*]|[0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:]+"))) {

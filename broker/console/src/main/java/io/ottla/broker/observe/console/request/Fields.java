@@ -51,6 +51,11 @@ public final class Fields {
         return values.get(name) != null;
     }
 
+    /** Tells if a field is a list with this text. */
+    public boolean lists(String name, String text) {
+        return values.get(name) instanceof List<?> elements && elements.contains(text);
+    }
+
     public String text(String name) throws Refusal {
         // The protocol has no longer strings.
         if (values.get(name) instanceof String text

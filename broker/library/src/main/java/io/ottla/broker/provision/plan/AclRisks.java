@@ -1,0 +1,117 @@
+package io.ottla.broker.provision.plan;
+
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.access.Standing;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Finds the changes of ACLs that lock their author out, or open a resource to all users. */
+public final class AclRisks {
+    private static final String OPEN_KEY = "allow.everyone.if.no.acl.found";
+
+    private final Plan plan;
+    private final List<Acl> present;
+
+    public AclRisks(Plan plan, List<Acl> present) {
+        this.plan = plan;
+        this.present = present;
+    }
+
+    /** Returns the plan with the risks among its harms. */
+    public Plan asHarms(Standing author) {
+        List<Problem> harms = new ArrayList<>(plan.harms());
+        lockout(author)
+                .ifPresent(change -> harms.add(Problem.lasting(
+                        change.place(),
+                        "you (" + author.asker().principal()
+                                + ") lose the right to change ACLs, and so cannot undo it")));
+        if (author.allowWithoutAcl()) {
+            uncovered()
+                    .forEach((resource, place) -> harms.add(Problem.lasting(
+                            place,
+                            "the last ACL on " + resource + " goes, so " + OPEN_KEY + " opens it to all users")));
+        }
+        return new Plan(plan.changes(), plan.errors(), harms, plan.notes());
+    }
+
+    /** Returns the plan with the possible risks among its notes, for a cluster that does not tell its rules. */
+    public Plan asNotes() {
+        List<String> notes = new ArrayList<>(plan.notes());
+        plan.changes().stream()
+                .flatMap(change -> clusterAclOf(change).stream())
+                .map(acl -> new Standing(Asker.at(acl.principal(), acl.host()), false, false))
+                .distinct()
+                .filter(user -> lockout(user).isPresent())
+                .forEach(user -> notes.add(
+                        user.asker().principal() + " loses the right to change ACLs, unless it is a super user"));
+        uncovered()
+                .keySet()
+                .forEach(resource -> notes.add("the last ACL on " + resource
+                        + " goes, which opens it to all users if the brokers set " + OPEN_KEY));
+        return new Plan(plan.changes(), plan.errors(), plan.harms(), notes);
+    }
+
+    /** Each stage counts: a first denial closes an open cluster before the author's own grant arrives. */
+    private Optional<Change> lockout(Standing user) {
+        List<Acl> ofCluster = present.stream().filter(AclRisks::isOfCluster).toList();
+        List<Change> steps = plan.changes().stream()
+                .filter(change -> clusterAclOf(change).isPresent())
+                .toList();
+        if (!user.mayChangeAcls(AclBook.of(ofCluster))) {
+            return Optional.empty();
+        }
+        return steps.stream()
+                .map(Change::stage)
+                .distinct()
+                .filter(stage -> !user.mayChangeAcls(after(ofCluster, steps, stage)))
+                .flatMap(stage -> steps.stream().filter(step -> step.stage() == stage))
+                .max(Comparator.comparing(
+                        step -> user.asker().principal().equals(Declared.User.PRINCIPAL_TYPE + step.name())));
+    }
+
+    /** The resources that lose their last ACL, each with the place that causes it. */
+    private Map<String, String> uncovered() {
+        AclBook left = after(present, plan.changes(), Change.Stage.REMOVE_DENIAL);
+        Map<String, String> places = new TreeMap<>();
+        for (Change change : plan.changes()) {
+            if (change instanceof Change.RemoveAcl removal && !left.coversResourcesOf(removal.acl())) {
+                places.putIfAbsent(AclWords.resource(removal.acl()), removal.place());
+            }
+        }
+        return places;
+    }
+
+    private static AclBook after(List<Acl> before, List<Change> changes, Change.Stage last) {
+        Set<Acl> acls = new LinkedHashSet<>(before);
+        for (Change change : changes) {
+            if (change.stage().compareTo(last) > 0) {
+                break;
+            }
+            if (change instanceof Change.AddAcl addition) {
+                acls.add(addition.acl());
+            } else if (change instanceof Change.RemoveAcl removal) {
+                acls.remove(removal.acl());
+            }
+        }
+        return AclBook.of(acls);
+    }
+
+    private static Optional<Acl> clusterAclOf(Change change) {
+        return change instanceof Change.OfAcl step && isOfCluster(step.acl())
+                ? Optional.of(step.acl())
+                : Optional.empty();
+    }
+
+    private static boolean isOfCluster(Acl acl) {
+        return acl.resourceType() == ResourceKind.CLUSTER.code();
+    }
+}
