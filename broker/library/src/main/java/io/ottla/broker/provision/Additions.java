@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +23,7 @@ public final class Additions {
     /** The place of a problem that concerns no single resource. */
     private static final String ALL = "the declared resources";
 
-    /** The resources that were never seen complete. A retry leaves the others alone, or it would undo an operator's deletions. */
+    /** The parts that were never seen in the cluster. A retry leaves the others alone, or it would undo an operator's deletions. */
     private volatile Declared pending;
 
     public Additions(Declared declared) {
@@ -52,16 +54,24 @@ public final class Additions {
         Map<Change, Problem> refused = Steps.check(brokers, plan.changes());
         List<Problem> problems = new ArrayList<>(plan.errors());
         problems.addAll(refused.values());
+        // A user whose quota is refused gets no password, or it could log in without a limit.
+        Set<List<String>> incomplete =
+                refused.keySet().stream().map(Change::owner).collect(Collectors.toSet());
         List<Change> possible = plan.changes().stream()
                 .filter(change -> !refused.containsKey(change))
+                .filter(change -> !(change instanceof Change.SetPassword && incomplete.contains(change.owner())))
                 .toList();
         if (possible.isEmpty() || problems.stream().anyMatch(isFatal)) {
             return problems;
         }
-        problems.addAll(
-                Steps.make(brokers, possible, made -> LOG.info("As declared: {}", LogText.printable(made.text()))));
-        Plan rest = plan(brokers);
-        if (problems.isEmpty() && !rest.changes().isEmpty()) {
+        List<Change> made = new ArrayList<>();
+        problems.addAll(Steps.make(brokers, possible, change -> {
+            made.add(change);
+            LOG.info("As declared: {}", LogText.printable(change.text()));
+        }));
+        List<Change> rest = plan(brokers).changes();
+        // Also beside lasting problems: during their long pause, an operator could delete what was never seen.
+        if (problems.isEmpty() ? !rest.isEmpty() : rest.stream().anyMatch(made::contains)) {
             problems.add(new Problem(ALL, "the changes have yet to reach this broker", true));
         }
         return problems;

@@ -14,10 +14,13 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.Acls;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.Additions;
+import io.ottla.broker.provision.Resources;
 import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
@@ -237,20 +240,63 @@ class ApplyProgramTest {
 
     @Test
     void eachSafeguardIsAddedFreelyAndEndsOnlyByForce() {
-        List<String> ofTopic = List.of("flush.messages: 1", "flush.ms: 5", "min.insync.replicas: 2", "max.compaction.lag.ms: 9000",
-                "message.timestamp.type: LogAppendTime", "message.timestamp.before.max.ms: 5", "message.timestamp.after.max.ms: 5",
-                "errors.deadletterqueue.group.enable: true", "ottla.delivery.delay.ms: 5");
-        List<String> ofGroup = List.of("ottla.share.order: key", "share.isolation.level: read_committed", "share.delivery.count.limit: 9",
-                "errors.deadletterqueue.topic.name: dlq.t", "errors.deadletterqueue.copy.record.enable: true");
+        List<String> ofTopic = List.of(
+                "flush.messages: 1",
+                "flush.ms: 5",
+                "min.insync.replicas: 2",
+                "max.compaction.lag.ms: 9000",
+                "message.timestamp.type: LogAppendTime",
+                "message.timestamp.before.max.ms: 5",
+                "message.timestamp.after.max.ms: 5",
+                "errors.deadletterqueue.group.enable: true",
+                "ottla.delivery.delay.ms: 5");
+        List<String> ofGroup = List.of(
+                "ottla.share.order: key",
+                "share.isolation.level: read_committed",
+                "share.delivery.count.limit: 9",
+                "errors.deadletterqueue.topic.name: dlq.t",
+                "errors.deadletterqueue.copy.record.enable: true");
         String bare = topic("t", "config: {}") + group("g", "");
         admin.applyWith(0, bare);
-        admin.applyWith(0, topic("t", "config: {" + String.join(", ", ofTopic) + "}") + group("g", String.join(", ", ofGroup)));
+        admin.applyWith(
+                0, topic("t", "config: {" + String.join(", ", ofTopic) + "}") + group("g", String.join(", ", ofGroup)));
 
         assertThat(admin.applyWith(1, bare))
-                .contains(Stream.concat(ofTopic.stream(), ofGroup.stream()).map(line -> line.replace(":", " goes from")).toList());
+                .contains(Stream.concat(ofTopic.stream(), ofGroup.stream())
+                        .map(line -> line.replace(":", " goes from"))
+                        .toList());
         admin.applyWith(0, bare, "--force");
         admin.applyWith(1, topic("t", "config: {unclean.leader.election.enable: true}"));
         admin.applyWith(0, topic("t", "config: {min.insync.replicas: 1, flush.ms: " + Long.MAX_VALUE + "}"));
         admin.applyWith(0, bare);
+    }
+
+    @Test
+    void aRetryOfAStartAddsOnlyThePartsThatItHasNeverSeen() throws IOException {
+        Additions additions = new Additions(Resources.read(user(
+                        "ann",
+                        "authentication: {type: scram-sha-512}",
+                        mayWrite("name: a"),
+                        "quotas: {producerByteRate: 9}")
+                + user("bob", SCRAM, mayWrite("name: b"), "quotas: {producerByteRate: 1.5}")
+                + secret("hush")));
+        BrokerCalls.Question<String> attempt =
+                brokers -> additions.attempt(brokers, problem -> false).toString();
+        admin.ask(attempt);
+        assertThat(admin.export().out()).contains("ann", "bob", "producerByteRate");
+        admin.applyWith(
+                0, user("ann", "authorization: {acls: []}", "quotas: {}") + user("bob", "authorization: {acls: []}"));
+
+        assertThat(admin.ask(attempt)).contains("ann needs a password", "cannot change the quotas of bob");
+        assertThat(admin.export().out()).isEmpty();
+    }
+
+    @Test
+    void aStartGivesNoPasswordToAUserWhoseQuotaIsRefused() throws IOException {
+        Additions additions = new Additions(Resources.read(
+                user("ann", SCRAM) + user("bob", SCRAM, "quotas: {producerByteRate: 1.5}") + secret("hush")));
+        admin.ask(brokers -> additions.attempt(brokers, problem -> false));
+
+        assertThat(admin.ask(ScramCredentials::all).value()).containsOnlyKeys("ann");
     }
 }

@@ -42,6 +42,11 @@ public sealed interface Change {
     /** The name of the topic, group or user. */
     String name();
 
+    /** Tells declared resources apart, since several may share a place. */
+    default List<String> owner() {
+        return List.of(place(), name());
+    }
+
     /** Says what to do, such as {@code create the topic orders}. Has no secret. */
     String text();
 

@@ -1,9 +1,6 @@
 package io.ottla.broker.provision.plan;
 
 import java.util.List;
-import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * The way from a cluster's state to the declared one.
@@ -24,24 +21,9 @@ public record Plan(List<Change> changes, List<Problem> errors, List<Problem> har
         return new Planner(found, Planner.Reach.ADD).plan(declared);
     }
 
-    /** The resources for which this plan has a change or an error. Several may share a place. */
+    /** The topics, ACLs, keys and passwords that a plan of {@link #toAdd} finds missing. */
     public Declared unfinishedOf(Declared all) {
-        Set<List<String>> changed = changes.stream()
-                .map(change -> List.of(change.place(), change.name()))
-                .collect(Collectors.toSet());
-        Set<String> wrong = errors.stream().map(Problem::place).collect(Collectors.toSet());
-        BiPredicate<String, String> isOpen =
-                (place, name) -> wrong.contains(place) || changed.contains(List.of(place, name));
-        return new Declared(
-                all.topics().stream()
-                        .filter(topic -> isOpen.test(topic.place(), topic.name()))
-                        .toList(),
-                all.users().stream()
-                        .filter(user -> isOpen.test(user.place(), user.name()))
-                        .toList(),
-                all.groups().stream()
-                        .filter(group -> isOpen.test(group.place(), group.name()))
-                        .toList());
+        return new Remainder(this).of(all);
     }
 
     /** The changes that are known to be needed. An existing password cannot be compared. */
