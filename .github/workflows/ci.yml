@@ -16,6 +16,9 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    env:
+      # The image sets no locale, and Java would then refuse file names that are not ASCII.
+      LANG: C.UTF-8
     container:
       # .ci/run installs packages of Debian 12, as root. This image is that system with Git and Node.js.
       image: node:22-bookworm
@@ -40,5 +43,8 @@ jobs:
           init-shell: none
       - name: Give the checkout to root, for Git and for tests in user namespaces
         run: chown -R root:root .
+      # In a container, HOME is not root's home. The cache goes by HOME, and Maven by the user.
+      - name: Let Maven use the cached libraries
+        run: mkdir -p "$HOME/.m2/repository" /root/.m2 && ln -s "$HOME/.m2/repository" /root/.m2/
       - run: .ci/install maven
       - run: .ci/run
