@@ -214,8 +214,7 @@ class FullDiskTest {
         assertThat(bed.log.epochs().latest()).hasValue(0);
     }
 
-    @Test
-    void compactsOnceThereIsSpace() {
+    private CompactionTask beginCompaction() {
         bed.with("cleanup.policy", "compact")
                 .with("min.cleanable.dirty.ratio", 0)
                 .open();
@@ -225,12 +224,35 @@ class FullDiskTest {
         bed.append(bed.keyed("b", "1"));
         bed.flush();
         bed.log.updateHighWatermark(3);
-        CompactionTask task = bed.log
+        return bed.log
                 .compactor()
                 .begin(bed.log.compactor().due(bed.nowMs).orElseThrow(), bed.tools(1 << 20), bed.nowMs);
+    }
+
+    @Test
+    void compactsOnceThereIsSpace() {
+        CompactionTask task = beginCompaction();
         leaveRoomFor(20);
         bed.run(task);
-        assertThat(bed.names()).noneMatch(name -> name.endsWith(".cleaned"));
+        assertCompactsLater();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".log.cleaned", ".index.cleaned", ".timeindex.cleaned"})
+    void compactsLaterIfTheNewSegmentCannotBeRenamed(String refused) {
+        CompactionTask task = beginCompaction();
+        bed.simulatedDisk()
+                .inject((operation, path) ->
+                        operation == Operation.RENAME && path.toString().endsWith(refused)
+                                ? Optional.of(new DiskFullException(path, null))
+                                : Optional.empty());
+        bed.run(task);
+        bed.simulatedDisk().inject((operation, path) -> Optional.empty());
+        assertCompactsLater();
+    }
+
+    private void assertCompactsLater() {
+        assertThat(bed.names()).noneMatch(name -> name.endsWith(".cleaned") || name.endsWith(".swap"));
         makeRoom();
         assertThat(bed.compact()).as("compaction pauses first").isFalse();
         bed.nowMs += 60_000;

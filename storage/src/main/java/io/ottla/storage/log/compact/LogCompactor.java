@@ -176,10 +176,10 @@ public final class LogCompactor {
     private boolean apply(CompactionTask task, CompactionTask.Step step, long nowMs) throws IOException {
         switch (step) {
             case CompactionTask.Step.Swap swap -> {
-                if (isStillWanted(task, swap.group()) && leaveJournal(swap.group())) {
-                    swap(swap.group(), nowMs);
+                if (isStillWanted(task, swap.group()) && leaveJournal(swap.group()) && beginSwap(swap.group(), nowMs)) {
+                    finishSwap(swap.group(), nowMs);
                 } else {
-                    discard(swap.group());
+                    discard(swap.group(), Stage.CLEANED);
                     task.cancel();
                 }
                 return true;
@@ -192,17 +192,9 @@ public final class LogCompactor {
             }
             case CompactionTask.Step.Cancelled cancelled ->
                 LOG.info(
-                        "Cancelled the compaction of {}: the log has changed or is being moved, or the broker stops",
+                        "Cancelled the compaction of {}: the log has changed or is being moved, the disk is full, or the broker stops",
                         log.partition);
-            case CompactionTask.Step.Full full -> {
-                paused = true;
-                pausedMs = nowMs;
-                LOG.warn(
-                        "Could not compact {} for lack of disk space, memory or open files. Trying again in {} ms: {}",
-                        log.partition,
-                        PAUSE_MS,
-                        full.full().getMessage());
-            }
+            case CompactionTask.Step.Full full -> pause(full.full(), nowMs);
             case CompactionTask.Step.Damaged damaged -> {
                 uncleanable = true;
                 LOG.error(
@@ -214,6 +206,16 @@ public final class LogCompactor {
         }
         running = running == task ? null : running;
         return false;
+    }
+
+    private void pause(Throwable shortage, long nowMs) {
+        paused = true;
+        pausedMs = nowMs;
+        LOG.warn(
+                "Could not compact {} for lack of disk space, memory or open files. Trying again in {} ms: {}",
+                log.partition,
+                PAUSE_MS,
+                shortage.getMessage());
     }
 
     /** Called when the log is truncated. Cancels a running compaction, since it may use the removed records. */
@@ -259,13 +261,31 @@ public final class LogCompactor {
         }
     }
 
-    private void swap(Compaction.CleanedGroup group, long nowMs) throws IOException {
+    private List<LogSegment> replacedBy(Compaction.CleanedGroup group) {
+        int first = log.segments.floor(group.cleaned().baseOffset());
+        return List.copyOf(
+                log.segments.all().subList(first, first + group.replaced().size()));
+    }
+
+    /** Runs step 1. Returns false if the disk has no room for the new names. The old segments then stay in use. */
+    private boolean beginSwap(Compaction.CleanedGroup group, long nowMs) throws IOException {
+        log.ownFiles.beforeSwap(replacedBy(group), group.cleaned());
+        try {
+            rename(group.cleaned(), Stage.CLEANED, Stage.SWAP);
+            return true;
+        } catch (ShortageException full) {
+            // These go before the .cleaned files, without which a restart would take them for complete.
+            discard(group, Stage.SWAP);
+            log.ownFiles.afterChange();
+            pause(full, nowMs);
+            return false;
+        }
+    }
+
+    private void finishSwap(Compaction.CleanedGroup group, long nowMs) throws IOException {
         SegmentFacts cleaned = group.cleaned();
         int first = log.segments.floor(cleaned.baseOffset());
-        List<LogSegment> old = List.copyOf(
-                log.segments.all().subList(first, first + group.replaced().size()));
-        log.ownFiles.beforeSwap(old, cleaned);
-        rename(cleaned, Stage.CLEANED, Stage.SWAP);
+        List<LogSegment> old = replacedBy(group);
         List<Path> deleted = new ArrayList<>();
         for (LogSegment segment : old) {
             deleted.addAll(segment.markDeleted());
@@ -293,9 +313,9 @@ public final class LogCompactor {
         }
     }
 
-    private void discard(Compaction.CleanedGroup group) throws IOException {
+    private void discard(Compaction.CleanedGroup group, Stage stage) throws IOException {
         for (Kind kind : FILES) {
-            log.environment.disk().delete(path(group.cleaned(), kind, Stage.CLEANED));
+            log.environment.disk().delete(path(group.cleaned(), kind, stage));
         }
     }
 
