@@ -111,7 +111,7 @@ record FolderContent(
         }
         if (!strays.isEmpty()) {
             LOG.warn(
-                    "Ignoring {} folders in {} whose names end in -stray, such as {}. They hold logs that the broker"
+                    "Ignoring {} folders in {} whose names end in -stray, such as {}. They hold records that the broker"
                             + " has set aside. If you do not need these records, delete them by 'ottla repair discard'",
                     strays.size(),
                     dir,

@@ -82,15 +82,20 @@ final class FolderRemoval {
             disk.rename(folder, renamed);
             return Optional.of(deletionOf(dir, renamed, dueMs));
         } catch (DiskFullException full) {
-            deletionOf(dir, folder, dueMs).run(disk);
+            deletionOf(dir, folder, deletedName, dueMs).run(disk);
             return Optional.empty();
         } catch (IOException refused) {
             throw StorageFailure.of(dir.path(), "renaming " + folder + " to " + deletedName, refused);
         }
     }
 
-    /** Returns the deletion of the folder with all its files, to be run at {@code dueMs}. */
+    /** Returns the deletion of a renamed folder, to be run at {@code dueMs}. Files of a reversal stay, in a stray folder. */
     PendingDeletions.Deletion deletionOf(LogDir dir, Path folder, long dueMs) {
-        return new PendingDeletions.Deletion(dir.path(), List.of(folder), dueMs);
+        return deletionOf(dir, folder, folder.getFileName().toString(), dueMs);
+    }
+
+    private static PendingDeletions.Deletion deletionOf(LogDir dir, Path folder, String deletedName, long dueMs) {
+        Path stray = dir.path().resolve(PartitionFolder.keptNameOf(deletedName));
+        return new PendingDeletions.Deletion(dir.path(), List.of(folder), dueMs, Optional.of(stray));
     }
 }

@@ -105,7 +105,8 @@ public final class FutureReplicas {
         placement.dirOf(future.partition()).ifPresent(this::forceNames);
         placement.forgetExpected(future);
         return removal.delete(
-                future.dir(), future.folder(), PartitionFolder.deletedNameOf(future.partition(), id), nowMs);
+                        future.dir(), future.folder(), PartitionFolder.deletedNameOf(future.partition(), id), nowMs)
+                .map(PendingDeletions.Deletion::ofDuplicate);
     }
 
     private void forceNames(LogDir dir) {
@@ -135,7 +136,7 @@ public final class FutureReplicas {
      */
     public Optional<PendingDeletions.Deletion> noteSwapped(FutureFolder future, ReplicaSwap swap, long dueMs) {
         Optional<LogDir> from = placement.put(future.partition(), future.dir());
-        return from.map(dir -> removal.deletionOf(dir, swap.deleted(), dueMs));
+        return from.map(dir -> removal.deletionOf(dir, swap.deleted(), dueMs).ofDuplicate());
     }
 
     /**

@@ -73,6 +73,11 @@ public record PartitionFolder(TopicPartition partition, State state) {
         return futureName.substring(0, futureName.length() - State.FUTURE.suffix.length()) + State.DELETED.suffix;
     }
 
+    /** The new name of a deleted log's folder, if some of its files must stay. */
+    static String keptNameOf(String deletedName) {
+        return deletedName.substring(0, deletedName.length() - State.DELETED.suffix.length()) + State.STRAY.suffix;
+    }
+
     private static String rest(TopicPartition partition, Uuid id, State state) {
         String hex = String.format("%016x%016x", id.mostSignificantBits(), id.leastSignificantBits());
         return "-" + partition.partition() + "." + hex + state.suffix;

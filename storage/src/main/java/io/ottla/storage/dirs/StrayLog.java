@@ -1,6 +1,7 @@
 package io.ottla.storage.dirs;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.segment.EpochCeiling;
 import io.ottla.storage.segment.SegmentFileName;
@@ -49,6 +50,10 @@ public record StrayLog(Disk disk, Path folder) {
                 ceiling.applyTo(folder, segment);
             }
         }
+    }
+
+    public boolean hasFilesOfReversal() throws IOException {
+        return disk.list(folder).stream().anyMatch(CutFile::isOfReversal);
     }
 
     public void delete() throws IOException {

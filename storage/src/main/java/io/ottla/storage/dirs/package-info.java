@@ -13,7 +13,7 @@
  *   &lt;topic&gt;-&lt;n&gt;/                       a partition; {@code partition.metadata} has the topic's id
  *   &lt;topic&gt;-&lt;n&gt;.&lt;id&gt;-future/           a copy of a log that is moving here from another data folder
  *   &lt;topic&gt;-&lt;n&gt;.&lt;id&gt;-delete/           to be deleted
- *   &lt;topic&gt;-&lt;n&gt;.&lt;id&gt;-stray/            unknown to the cluster; the operator decides about it
+ *   &lt;topic&gt;-&lt;n&gt;.&lt;id&gt;-stray/            unknown to the cluster, or a removed log's files of a reversal
  * </pre>
  *
  * <p>In these names, {@code <n>} is the partition's number. {@code <id>} makes the folder's name unique. When a copy

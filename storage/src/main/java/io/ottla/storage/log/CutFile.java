@@ -52,6 +52,11 @@ public record CutFile(
                 Reason.valueOf(parts.group(6).toUpperCase(Locale.ROOT))));
     }
 
+    /** True for the name of a reversal's file. No cluster has its records, so only {@code salvage --delete} deletes it. */
+    public static boolean isOfReversal(String name) {
+        return parse(name).filter(file -> file.reason == Reason.REVERSED).isPresent();
+    }
+
     public CutFile with(Reason other) {
         return new CutFile(firstOffset, cutMs, endOffset, highWatermark, committedEpoch, other);
     }

@@ -112,6 +112,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         List<Sign> signs =
                 new ArrayList<>(Signs.ofDefaults(service().views().current().defaults()));
         service().nameClashes().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.NAME_CLASH, name)));
+        service().withReversedFiles().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.RECORDS_REVERSED, name)));
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

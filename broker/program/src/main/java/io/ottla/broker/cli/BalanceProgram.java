@@ -4,7 +4,11 @@ import io.ottla.broker.cli.balance.Balancer;
 import io.ottla.broker.cli.balance.Goal;
 import io.ottla.broker.cli.balance.Plan;
 import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.SignsField;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Nodes;
 import io.ottla.controller.balance.BalanceException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -125,10 +129,28 @@ final class BalanceProgram extends ClientCommand {
             Plan plan = parsed.matchedOptionValue(APPLY, false)
                     ? balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class))
                     : balancer.show(goal);
+            if (goal instanceof Goal.Drain drain && cluster.running().containsKey(drain.brokerId())) {
+                warnOfSavedRecords(connections, drain.brokerId());
+            }
             output.json(plan::toJson);
             return ExitCode.OK;
         } catch (BalanceException e) {
             return fail(ExitCode.FAILED, e.getMessage());
+        }
+    }
+
+    /** The disks of a drained broker are usually wiped next. */
+    private void warnOfSavedRecords(BrokerCalls brokers, int brokerId) {
+        try {
+            List<Sign> signs = SignsField.in(Nodes.ownFields(brokers.preferring(brokerId), SignsField.WANTED))
+                    .orElse(List.of());
+            if (signs.stream().anyMatch(sign -> sign.type() == Sign.Type.RECORDS_REVERSED)) {
+                complain("broker " + brokerId + " holds records that 'ottla mirror reverse' saved, and a drain does not"
+                        + " move them. Before you give up its disks, run 'ottla salvage --records DATA_FOLDER' there");
+            }
+        } catch (IOException e) {
+            complain(
+                    "could not ask broker " + brokerId + " if it holds records for 'ottla salvage': " + e.getMessage());
         }
     }
 }

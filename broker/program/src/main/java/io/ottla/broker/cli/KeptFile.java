@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.log.CutFile;
 import io.ottla.wire.batch.BatchCursor;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
@@ -21,8 +23,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A file with batches that a follower or a recovery has cut off a log. Reads it without changing it. */
+/** A file with batches that a follower or a recovery has cut off a log. */
 final class KeptFile {
     private static final Pattern NAME = Pattern.compile("\\d{20}\\.log\\.cut-.+");
     private static final int UNPACKED_BYTES_MAX = 128 << 20;
@@ -44,6 +47,35 @@ final class KeptFile {
     /** True if the replica is copying these records again. The file may turn out to be their last copy. */
     boolean isOfRepair() {
         return facts.filter(file -> file.reason() == CutFile.Reason.REPAIR).isPresent();
+    }
+
+    private Path folder() {
+        return path.toAbsolutePath().normalize().getParent();
+    }
+
+    /** The folder's name, without the suffix that it gets when its replica is removed. */
+    private String partitionName() {
+        String name = String.valueOf(folder().getFileName());
+        return PartitionFolder.parse(name)
+                .filter(named -> named.state() != PartitionFolder.State.CURRENT)
+                .map(named -> PartitionFolder.nameOf(named.partition()))
+                .orElse(name);
+    }
+
+    /** Deletes the file's folder if it is an empty stray one, which a broker kept only for such files. */
+    void deleteFolderIfUnused() throws IOException {
+        boolean isStray = PartitionFolder.parse(String.valueOf(folder().getFileName()))
+                .filter(named -> named.state() == PartitionFolder.State.STRAY)
+                .isPresent();
+        if (isStray && isEmpty(folder())) {
+            Files.delete(folder());
+        }
+    }
+
+    private static boolean isEmpty(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.findAny().isEmpty();
+        }
     }
 
     /** One line about the file. */
@@ -144,10 +176,7 @@ final class KeptFile {
     private JsonObject toJson(RecordBatch batch, BatchRecord record) {
         boolean isCommitted = facts.isPresent() && record.offset() < facts.get().highWatermark();
         JsonObject json = new JsonObject()
-                .put(
-                        "partition",
-                        String.valueOf(
-                                path.toAbsolutePath().normalize().getParent().getFileName()))
+                .put("partition", partitionName())
                 .put("offset", record.offset())
                 .put("leaderEpoch", batch.partitionLeaderEpoch())
                 .put("timestamp", record.timestamp())

@@ -255,11 +255,18 @@ final class RepairProgram extends Command {
                 });
             case SET_ASIDE -> whileStopped(data, stopped -> setAside(stopped, partitionOf(folder)));
             case ADOPT -> adoption(new StrayLog(disk, folder), adoptions);
-            case DISCARD ->
-                () -> {
-                    new StrayLog(disk, folder).delete();
-                    return "Deleted " + folder;
-                };
+            case DISCARD -> deletion(new StrayLog(disk, folder));
+        };
+    }
+
+    private static Task deletion(StrayLog stray) throws IOException {
+        if (stray.hasFilesOfReversal()) {
+            throw new IOException("it has records that 'ottla mirror reverse' saved, and this may be their only copy."
+                    + " Print them with 'ottla salvage --records', and delete them with 'ottla salvage --delete'");
+        }
+        return () -> {
+            stray.delete();
+            return "Deleted " + stray.folder();
         };
     }
 

@@ -121,6 +121,7 @@ final class SalvageProgram extends Command {
         try {
             Files.deleteIfExists(file);
             tell(file, "Deleted " + file);
+            new KeptFile(file).deleteFolderIfUnused();
         } catch (IOException refused) {
             exitCode = fail(ExitCode.FAILED, "cannot delete " + file + ": " + RefusalReason.of(refused));
         }

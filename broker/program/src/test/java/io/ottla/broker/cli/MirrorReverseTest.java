@@ -196,6 +196,22 @@ class MirrorReverseTest {
     }
 
     @Test
+    void theOperatorIsToldWhichSavedRecordsMatterAndWhereTheyAre() throws Exception {
+        copy(Map.of(), Map.of("cleanup.policy", "compact"));
+        promote();
+        first.send(TOPIC, "left");
+
+        assertThat(reverse().out()).contains("copied anew. The records before offset 2 had reached the source");
+        String address = "--bootstrap-server=" + first.broker.bootstrapServers();
+        Await.until(
+                () -> CommandRun.of(StatusProgram::new, "status", address).out().contains("records-to-salvage"));
+        MirrorSites.runAt(first, "promote", "new", "--now");
+        first.admin.deleteTopics(List.of(TOPIC)).all().get();
+        assertThat(CommandRun.of(BalanceProgram::new, "drain", "1", address).err())
+                .contains("a drain does not move them");
+    }
+
+    @Test
     void theNewSiteNoLongerCountsRecordsAsLeftBehind() throws Exception {
         copy(Map.of(), Map.of());
         promote();

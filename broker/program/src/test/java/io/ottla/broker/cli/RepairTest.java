@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.CutFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -133,6 +134,15 @@ class RepairTest {
 
         assertThat(repair("discard", "../elsewhere/link/../" + STRAY)).isZero();
         assertThat(data.resolve(STRAY)).doesNotExist();
+    }
+
+    @Test
+    void theRecordsOfAReversalAreNotDiscarded() throws IOException {
+        String name = new CutFile(0, 1, 2, 2, 0, CutFile.Reason.REVERSED).name();
+        Path file = Files.createFile(data.resolve(STRAY).resolve(name));
+
+        assertThat(repair("discard", STRAY)).isEqualTo(ExitCode.FAILED);
+        assertThat(file).exists();
     }
 
     @Test

@@ -105,6 +105,16 @@ class SalvageTest {
     }
 
     @Test
+    void theFolderOfARemovedReplicaIsReadAndGoesWithItsLastFile() throws Exception {
+        Path stray = Files.move(file.getParent(), data.resolve("orders-0.0123-stray"));
+
+        assertThat(run("salvage", "--records", data.toString())).isZero();
+        assertThat(Json.object(lines().getFirst())).containsEntry("partition", "orders-0");
+        assertThat(run("salvage", "--delete", data.toString())).isZero();
+        assertThat(stray).doesNotExist();
+    }
+
+    @Test
     void oneWrongPathStopsAllDeletions() {
         assertThat(run("salvage", "--delete", data.toString(), "orders-1")).isEqualTo(ExitCode.WRONG_USE);
         assertThat(file).exists();

@@ -3,6 +3,7 @@ package io.ottla.storage.log.environment;
 import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
@@ -34,8 +36,22 @@ public final class PendingDeletions {
         }
     }
 
-    /** Files to delete at {@code dueMs}, in this order. A folder is deleted with all its files. */
-    public record Deletion(Path logDir, List<Path> files, long dueMs) {
+    /**
+     * Files to delete at {@code dueMs}, in this order. A folder is deleted with its files.
+     *
+     * @param keptAs if present, a folder that has {@linkplain CutFile#isOfReversal files of a reversal} keeps just
+     *     these, and is renamed to this path
+     */
+    public record Deletion(Path logDir, List<Path> files, long dueMs, Optional<Path> keptAs) {
+        public Deletion(Path logDir, List<Path> files, long dueMs) {
+            this(logDir, files, dueMs, Optional.empty());
+        }
+
+        /** The same deletion for a folder whose files all exist elsewhere, so that it keeps none. */
+        public Deletion ofDuplicate() {
+            return new Deletion(logDir, files, dueMs);
+        }
+
         /**
          * Deletes the files, up to the first that cannot be deleted. Any thread may call it.
          *
@@ -46,9 +62,10 @@ public final class PendingDeletions {
                 for (Path file : files) {
                     if (disk.stat(file).kind() == Disk.Kind.FOLDER) {
                         forceName(disk, file);
-                        empty(disk, file);
+                        deleteFolder(disk, file);
+                    } else {
+                        disk.delete(file);
                     }
-                    disk.delete(file);
                 }
             } catch (IOException refused) {
                 throw StorageFailure.of(logDir, "deleting " + files.getLast(), refused);
@@ -65,13 +82,24 @@ public final class PendingDeletions {
         }
 
         /** Deletes the file with the topic's id last, so that an interrupted deletion can be recognised. */
-        private static void empty(Disk disk, Path folder) throws IOException {
+        private void deleteFolder(Disk disk, Path folder) throws IOException {
+            boolean keepsFiles = false;
             for (String name : disk.list(folder)) {
-                if (!name.equals(PartitionMetadataFile.NAME)) {
+                if (keptAs.isPresent() && CutFile.isOfReversal(name)) {
+                    keepsFiles = true;
+                } else if (!name.equals(PartitionMetadataFile.NAME)) {
                     disk.delete(folder.resolve(name));
                 }
             }
             disk.delete(folder.resolve(PartitionMetadataFile.NAME));
+            if (keepsFiles) {
+                // No start cleans up under the new name, so the deleted files must not return.
+                disk.forceDirectory(folder);
+                disk.rename(folder, keptAs.orElseThrow());
+                disk.forceDirectory(folder.getParent());
+            } else {
+                disk.delete(folder);
+            }
         }
     }
 

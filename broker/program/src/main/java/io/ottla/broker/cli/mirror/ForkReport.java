@@ -41,7 +41,10 @@ final class ForkReport {
         if (!fork.isCopiedAnew()) {
             return own + ", from offset " + fork.offset() + " on";
         }
-        return (fork.ownOffsets() > 0 ? own + "; " : "") + "its whole log is set aside, and copied anew";
+        // The files have the shared records too. Produced again, they would replace newer values of their keys.
+        String shared =
+                fork.offset() > 0 ? ". The records before offset " + fork.offset() + " had reached the source" : "";
+        return (fork.ownOffsets() > 0 ? own + "; " : "") + "its whole log is set aside, and copied anew" + shared;
     }
 
     Optional<String> advice() {

@@ -13,6 +13,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.io.Uuid;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -33,17 +34,26 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
     private final PartitionTable table;
     private final RecoveryPoints points;
     private final BiConsumer<TopicPartition, Uuid> leadAgain;
+    private final BiConsumer<TopicPartition, Path> noteFile;
     /** For each log, the first epoch of the last reversal that it was checked for. */
     private final Map<TopicPartition, Integer> checkedEpochs = new HashMap<>();
 
     private final Map<TopicPartition, Cut> due = new HashMap<>();
     private boolean isStopped;
 
-    /** @param leadAgain passes the newest leadership to a partition, given its topic's id */
-    public ReversalCuts(PartitionTable table, RecoveryPoints points, BiConsumer<TopicPartition, Uuid> leadAgain) {
+    /**
+     * @param leadAgain passes the newest leadership to a partition, given its topic's id
+     * @param noteFile is told one file of each log that has files of this or an earlier reversal
+     */
+    public ReversalCuts(
+            PartitionTable table,
+            RecoveryPoints points,
+            BiConsumer<TopicPartition, Uuid> leadAgain,
+            BiConsumer<TopicPartition, Path> noteFile) {
         this.table = table;
         this.points = points;
         this.leadAgain = leadAgain;
+        this.noteFile = noteFile;
     }
 
     /** Call this before the first log opens. */
@@ -86,11 +96,21 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
 
     @Override
     public void led(Partition partition, ShardTurn turn) {
+        noteFileOf(partition.log());
         Cut cut = due.get(partition.name());
         if (cut != null && !cut.hasBegun) {
             cut.hasBegun = true;
             // A failure would take the log offline, while the other watchers have yet to hear of it.
             turn.atEndOfBurst(later -> cut.attempt(partition, later));
+        }
+    }
+
+    private void noteFileOf(PartitionLog log) {
+        for (CutFile file : log.cuts().files()) {
+            if (file.reason() == CutFile.Reason.REVERSED) {
+                noteFile.accept(log.partition(), log.folder().resolve(file.name()));
+                return;
+            }
         }
     }
 
@@ -145,6 +165,7 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
                         partition,
                         partition.log().logEndOffset(),
                         partition.log().folder());
+                noteFileOf(partition.log());
                 leadAgain.accept(partition.name(), partition.topicId());
             }
         }

@@ -49,6 +49,7 @@ public final class PartitionService {
     private final List<Housekeeping> housekeepings = new ArrayList<>();
     private final List<ShardMoves> shardMoves = new ArrayList<>();
     private final List<ReversalCuts> reversals = new ArrayList<>();
+    private final ReversedFiles reversedFiles;
     private final SpaceHistory spaces = new SpaceHistory();
 
     /** Completes when the start has opened all logs, or has failed. */
@@ -60,6 +61,7 @@ public final class PartitionService {
         this.keeper = threads.keeper();
         this.closers = threads.closers();
         this.intervals = intervals;
+        this.reversedFiles = new ReversedFiles(store.logs().dirs(), keeper);
         this.cleaner = new LogCleaner(
                 cleaner, threads.cleaners(), keeper, store.partitions().shards().size());
         this.imageListener = new LogsImageListener(
@@ -84,6 +86,11 @@ public final class PartitionService {
     /** The replicas without a log, because their topic's name differs from another's only in case. */
     public List<TopicPartition> nameClashes() {
         return store.logs().sharedFolders().blocked();
+    }
+
+    /** The partitions of which this broker holds records that a reversal has saved. Safe from any thread. */
+    public List<TopicPartition> withReversedFiles() {
+        return reversedFiles.partitions();
     }
 
     /** Registers the metrics of compaction. */
@@ -184,7 +191,11 @@ public final class PartitionService {
                     this::checkpoint,
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
-            var cuts = new ReversalCuts(partitions.tableOf(shard), this::storeRecoveryPoint, imageListener::lead);
+            var cuts = new ReversalCuts(
+                    partitions.tableOf(shard),
+                    this::storeRecoveryPoint,
+                    imageListener::lead,
+                    (name, file) -> keeper.execute(() -> reversedFiles.note(name, file)));
             reversals.add(cuts);
             shard.send(turn -> {
                 cuts.start(turn);
@@ -203,9 +214,9 @@ public final class PartitionService {
                     this::storeBeforeCompaction,
                     housekeeping::checkpointCleaner);
         }
-        return imageListener
-                .start(image, beforeStop, deletedTopics)
-                .whenComplete((done, failure) -> startEnded.complete(null));
+        CompletableFuture<Void> opened = imageListener.start(image, beforeStop, deletedTopics);
+        keeper.execute(reversedFiles::findLeftovers);
+        return opened.whenComplete((done, failure) -> startEnded.complete(null));
     }
 
     /** The file is written in the keeper's usual order. On a slow disk, one write then serves many notes. */

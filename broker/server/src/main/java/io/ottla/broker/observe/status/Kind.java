@@ -44,6 +44,7 @@ public enum Kind {
     RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),
     SLOW_READERS(Level.WARNING, "docs/recovery.md#slow-readers"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
+    RECORDS_TO_SALVAGE(Level.WARNING, "docs/mirrors.md#the-saved-records"),
     RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
     CERTIFICATE_EXPIRES(Level.WARNING, "docs/security.md#certificate-rotation"),

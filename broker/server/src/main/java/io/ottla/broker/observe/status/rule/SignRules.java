@@ -40,6 +40,7 @@ record SignRules(int brokerId, Sign sign) {
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();
             case RECORDS_CUT_OFF -> cutOff();
+            case RECORDS_REVERSED -> toSalvage();
             case MEMORY -> memory();
             case SLOW_READERS -> slowReaders();
             case CONNECTIONS_FULL -> connectionsFull();
@@ -119,6 +120,13 @@ record SignRules(int brokerId, Sign sign) {
                         "A leader lacks them, as after an unclean election. The first are of " + firstPartition() + ".")
                 .remedy("Within a week, save them on that machine by 'ottla salvage --records FOLDER', and produce"
                         + " those that you need. Then run 'ottla salvage --delete FOLDER'.");
+    }
+
+    private Finding toSalvage() {
+        return of(Kind.RECORDS_TO_SALVAGE, "A reversal has saved records of " + partitions() + " on " + broker())
+                .because("The other site may lack them, and they do not move with a replica to another broker.")
+                .remedy("On that machine, print them with 'ottla salvage --records DATA_FOLDER', and produce those"
+                        + " that you need. Then run 'ottla salvage --delete DATA_FOLDER'.");
     }
 
     private Finding memory() {

@@ -36,6 +36,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         REPLICA_SLOW,
         /** Counts the committed records that are kept in files. */
         RECORDS_CUT_OFF,
+        /** Counts the partitions with files that a reversal has saved. */
+        RECORDS_REVERSED,
         /** The amount is the percentage of the budget for state that is used. */
         MEMORY,
         /** Counts connections. The detail is the number of those from the busiest address, a blank, and that address. */
