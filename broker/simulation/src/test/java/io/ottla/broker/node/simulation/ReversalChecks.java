@@ -104,7 +104,7 @@ final class ReversalChecks {
         }
     }
 
-    /** Called after each step. A reassignment deletes the files of a replica. */
+    /** Called after each step. The saved records stay on a host that loses its replica. */
     void noteHosts() {
         formerHosts.addAll(old.hostsOf(id));
     }
@@ -149,18 +149,33 @@ final class ReversalChecks {
     void checkSaved() {
         Map<Long, Entry> own = before.tailMap(fork().offset());
         assertThat(fork().ownOffsets()).as("the count of %s", this).isBetween((long) own.size(), longestEnd);
-        if (formerHosts.equals(Set.copyOf(old.hostsOf(id)))) {
+        if (formerHosts.stream().noneMatch(SimulatedHost::isGone)) {
             Set<Map.Entry<Long, Entry>> unsaved = new HashSet<>(own.entrySet());
-            replicasAt(old).stream()
-                    .flatMap(each -> each.batchesIn(".reversed"))
+            old.cluster().hosts().stream()
+                    .filter(formerHosts::contains)
+                    .flatMap(this::savedOn)
                     .forEach(batch -> unsaved.remove(Map.entry(batch.baseOffset(), Entry.of(batch))));
             assertThat(unsaved).as("unsaved records of %s", this).isEmpty();
         }
     }
 
+    private Stream<RecordBatch> savedOn(SimulatedHost host) {
+        return host.files()
+                .below(StoredFiles.ROOT)
+                .filter(file -> file.toString().endsWith(".reversed")
+                        && file.getParent().getFileName().toString().startsWith(id.folderName()))
+                .flatMap(file -> host.files().batches(file).stream())
+                .filter(batch -> batch.recordCount() > 0);
+    }
+
     /** For a topic that keeps all records. One that was copied again would have a new epoch. */
     void checkNothingCopiedAgain() {
-        Map<Long, Entry> theirs = replicasAt(source).getFirst().contentFrom(0);
+        // After the promotion, writers at both sites may append equal records at one offset. These are two records.
+        int promotedEpoch = source.keys().orElseThrow().source().promotedEpoch();
+        Map<Long, Entry> theirs = entriesOf(replicasAt(source)
+                .getFirst()
+                .committedFrom(0)
+                .filter(batch -> batch.partitionLeaderEpoch() < promotedEpoch));
         long shared = before.entrySet().stream()
                 .takeWhile(each -> each.getValue().equals(theirs.get(each.getKey())))
                 .count();
