@@ -151,4 +151,22 @@ class BackupTest {
         backup.succeed("restore", "--topic", "orders=copy");
         assertThat(backup.read("copy")).hasSize(7);
     }
+
+    @Test
+    void aTopicThatWasCreatedAgainIsNotTakenForTheDeletedOne() throws Exception {
+        String deleted = (String) backup.run("create", "--json").json().get("time");
+        backup.delete("orders");
+        backup.succeed("create");
+        site.create("orders", Map.of());
+        String newer = (String) backup.run("create", "--json").json().get("time");
+        backup.delete("orders");
+
+        String advice = "deleted topic, use --to-datetime " + deleted;
+        assertThat(backup.fail("restore", "--topic", "orders"))
+                .contains(advice, "newer one, use --to-datetime " + newer);
+        assertThat(backup.succeed("restore", "--dry-run")).contains(advice);
+        backup.succeed("restore", "--topic", "orders=newer", "--to-datetime", newer);
+        backup.succeed("restore", "--topic", "orders", "--to-datetime", deleted);
+        assertThat(backup.read("orders")).containsExactly("0=a", "1=b", "2=c");
+    }
 }

@@ -40,6 +40,9 @@ record PointChoice(BackupStore store, Wish wish) {
                                     + flaws.getFirst() + ".");
                 }
                 Point point = store.point(key);
+                if (untilMs == Long.MAX_VALUE) {
+                    new Namesakes(store, wish).check(point.outline(), keys.subList(keys.indexOf(key) + 1, keys.size()));
+                }
                 checkComplete(point.outline(), keys);
                 return point;
             }
