@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.save;
 
+import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
@@ -78,6 +79,17 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         store.claim(String.valueOf(Topics.none(brokers).clusterId()));
         Checkpoints checkpoints = new Checkpoints(store);
         Draft draft = begin(offers, checkpoints.base(order.isFull()));
+        try {
+            return save(offers, draft, checkpoints);
+        } catch (UnwrittenException refusal) {
+            if (order.keepWithinMs().isPresent()) {
+                attempt("no room is made in the store", () -> makeRoom(refusal.key()));
+            }
+            throw refusal;
+        }
+    }
+
+    private Result save(Offers offers, Draft draft, Checkpoints checkpoints) throws IOException, InterruptedException {
         long copiedBytes = new Passes(offers, job(), draft, checkpoints, order.bytesPerSecond()).run();
         draft.repackIfDue();
         Point point = draft.toPoint();
@@ -177,22 +189,37 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         if (order.keepWithinMs().isEmpty() || newest.topics().isEmpty()) {
             return;
         }
-        long timeMs = newest.outline().timeMs();
-        Pruning pruning = new Pruning(store);
-        if (order.isFull() || newest.repackedMs() == timeMs) {
-            attempt("unused objects", pruning::deleteUnused);
+        if (order.isFull() || newest.repackedMs() == newest.outline().timeMs()) {
+            attempt("the point is saved, but unused objects are not deleted", new Pruning(store)::deleteUnused);
         }
-        attempt(
-                "old points",
-                () -> pruning.deleteOldPoints(
-                        timeMs, order.keepWithinMs().get(), job().ask(() -> pointsInUse(newest))));
+        attempt("the point is saved, but old points are not deleted", () -> deletePointsBefore(newest.outline()));
+    }
+
+    /** Prunes without a new point, which a full store cannot take. Ages count from the last complete one. */
+    private void makeRoom(String refusedKey) throws IOException, InterruptedException {
+        for (String key : store.keys(RunId.POINTS).reversed()) {
+            Optional<Outline> complete = store.outline(key)
+                    .filter(point -> point.isComplete() && !point.topicIds().isEmpty());
+            if (complete.isPresent()) {
+                deletePointsBefore(complete.get());
+                break;
+            }
+        }
+        // A point or checkpoint may yet arrive, and then needs the run's objects.
+        boolean mayBeNamed = refusedKey.startsWith(RunId.POINTS) || refusedKey.startsWith(RunId.CHECKPOINTS);
+        new Pruning(store).deleteUnused(key -> !mayBeNamed && RunId.in(key).equals(RunId.in(refusedKey)));
+    }
+
+    private void deletePointsBefore(Outline newest) throws IOException, InterruptedException {
+        Set<Long> usedMs = job().ask(() -> pointsInUse(newest));
+        new Pruning(store).deleteOldPoints(newest.timeMs(), order.keepWithinMs().orElseThrow(), usedMs);
     }
 
     /** The times of the points that unfinished restores in this cluster need. Their topics are in no point. */
-    private Set<Long> pointsInUse(Point newest) throws IOException {
+    private Set<Long> pointsInUse(Outline newest) throws IOException {
         List<ConfigResource> unsaved = Topics.all(brokers).topics().stream()
                 .filter(topic -> !topic.isInternal()
-                        && !topic.topicId().equals(newest.outline().topicIds().get(topic.name())))
+                        && !topic.topicId().equals(newest.topicIds().get(topic.name())))
                 .map(topic -> ConfigResource.topic(topic.name()))
                 .toList();
         return Configs.describe(brokers, unsaved, List.of(OttlaConfigKeys.MIRROR_SOURCE, OttlaConfigKeys.MIRROR_STATE))
@@ -204,11 +231,11 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                 .collect(Collectors.toSet());
     }
 
-    private void attempt(String things, Job.Action deletion) throws InterruptedException {
+    private void attempt(String outcome, Job.Action deletion) throws InterruptedException {
         try {
             deletion.run();
         } catch (IOException failure) {
-            job().problem("the point is saved, but " + things + " are not deleted: " + RefusalReason.of(failure));
+            job().problem(outcome + ": " + RefusalReason.of(failure));
         }
     }
 }

@@ -108,7 +108,11 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
     }
 
     public void put(String key, ObjectBody body) throws IOException, InterruptedException {
-        job.insist(() -> objects.put(prefix + key, body));
+        try {
+            job.insist(() -> objects.put(prefix + key, body));
+        } catch (IOException failure) {
+            throw new UnwrittenException(key, failure);
+        }
     }
 
     /** Makes one attempt, since a later run can delete the object too. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.upkeep;
 
+import java.util.function.Predicate;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
@@ -21,7 +22,7 @@ public record Pruning(BackupStore store) {
      * Deletes the points that are older than {@code keepWithinMs}. A point's age leaves out the longest pause between the
      * points since. Otherwise, one run after an outage, or with a wrong clock, would delete all others.
      *
-     * @param newestMs the time of the complete point that the caller has just written
+     * @param newestMs the time of the newest complete point
      * @param usedMs the times of points that stay at any age
      */
     public void deleteOldPoints(long newestMs, long keepWithinMs, Set<Long> usedMs)
@@ -54,10 +55,15 @@ public record Pruning(BackupStore store) {
      * @throws DamageException when a point or an index is unreadable. No pack is deleted then
      */
     public void deleteUnused() throws IOException, InterruptedException {
+        deleteUnused(key -> false);
+    }
+
+    /** @param isAbandoned true for the keys that no run is about to name, however young they are */
+    public void deleteUnused(Predicate<String> isAbandoned) throws IOException, InterruptedException {
         List<StoredObject> points = store.list(RunId.POINTS);
         long youngMs = points.stream().mapToLong(StoredObject::modifiedMs).max().orElse(0)
                 - store.job().limits().upkeepMs();
-        delete(RunId.CHECKPOINTS, Set.of(), youngMs);
+        delete(RunId.CHECKPOINTS, object -> object.modifiedMs() < youngMs);
         Optional<Set<Index>> indexes = namedIndexes();
         if (indexes.isEmpty()) {
             return;
@@ -67,8 +73,10 @@ public record Pruning(BackupStore store) {
             used.add(index.key());
             store.packs(index).forEach(pack -> used.add(pack.key()));
         }
+        Predicate<StoredObject> isUnused = object ->
+                !used.contains(object.key()) && (object.modifiedMs() < youngMs || isAbandoned.test(object.key()));
         // The indexes go first: a run goes on from a point only if all its indexes exist.
-        long bytes = delete(RunId.INDEXES, used, youngMs) + delete(RunId.PACKS, used, youngMs);
+        long bytes = delete(RunId.INDEXES, isUnused) + delete(RunId.PACKS, isUnused);
         store.objects().dropUnfinished(store.prefix() + RunId.PACKS, key -> true, youngMs);
         if (bytes > 0) {
             store.job().say("Freed " + Shown.bytes(bytes) + " that no point needs.");
@@ -90,10 +98,10 @@ public record Pruning(BackupStore store) {
         return Optional.of(indexes);
     }
 
-    private long delete(String folder, Set<String> used, long youngMs) throws IOException, InterruptedException {
+    private long delete(String folder, Predicate<StoredObject> isUnused) throws IOException, InterruptedException {
         long bytes = 0;
         for (StoredObject object : store.list(folder)) {
-            if (object.modifiedMs() < youngMs && !used.contains(object.key())) {
+            if (isUnused.test(object)) {
                 store.job().progress(() -> "deleting " + object.key());
                 store.delete(object.key());
                 bytes += object.sizeBytes();
