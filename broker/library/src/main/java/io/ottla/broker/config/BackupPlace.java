@@ -1,5 +1,8 @@
 package io.ottla.broker.config;
 
+import io.ottla.storage.dirs.MetaProperties;
+import java.nio.file.Files;
+import java.io.IOException;
 import io.ottla.storage.object.StoreSettings;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,6 +30,9 @@ public record BackupPlace(StoreSettings store, String prefix) {
     public static BackupPlace of(String path, Optional<Path> storeConfig) {
         Matcher bucket = BUCKET.matcher(path);
         if (bucket.matches()) {
+            if (!bucket.group(1).matches("[\\w.:-]+") || bucket.group(1).matches(TierReader.DIRECTORY_BUCKET)) {
+                throw new SettingsException("--path needs the plain name of a general purpose bucket after s3://");
+            }
             Map<String, String> given = storeConfig.map(BackupPlace::keysIn).orElse(Map.of());
             StoreSettings store =
                     SettingsReader.withoutVariables(given, System.getenv(), keys -> bucket(bucket.group(1), keys));
@@ -62,6 +68,37 @@ public record BackupPlace(StoreSettings store, String prefix) {
         TierReader reader = new TierReader(keys);
         reader.checkFeatures();
         return reader.s3();
+    }
+
+    /**
+     * Refuses a backup that would write into a broker's data folder. It would be lost with that folder, and the broker
+     * would find files that it does not know.
+     *
+     * @param written a folder within the backup
+     */
+    public void checkOutsideDataFolders(String written) {
+        if (store instanceof StoreSettings.Folder folder) {
+            Path first = withoutLinks(folder.root().resolve(written));
+            for (Path above = first; above != null; above = above.getParent()) {
+                if (Files.exists(above.resolve(MetaProperties.FILE_NAME))) {
+                    throw new SettingsException("--path would put the backup into " + above
+                            + ", which is a broker's data folder; choose a folder on another disk");
+                }
+            }
+        }
+    }
+
+    private static Path withoutLinks(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException notCreatedYet) {
+            return path.getParent() == null ? path : withoutLinks(path.getParent()).resolve(path.getFileName());
+        }
+    }
+
+    /** Rewords a store's advice, which names the bucket by the key of tiered storage. */
+    public static String inTermsOfPath(String problem) {
+        return problem.replace(TierKeys.BUCKET, "the bucket's name in --path");
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Reads the settings of a broker that has tiered storage. */
 final class TierReader {
+    static final String DIRECTORY_BUCKET = ".*--xa?-s3";
+
     private static final String AIVEN = "io.aiven.kafka.tieredstorage.";
     private static final String S3 = AIVEN + "storage.s3.S3Storage";
     private static final String FOLDER = AIVEN + "storage.filesystem.FileSystemStorage";
@@ -126,7 +128,7 @@ final class TierReader {
         }
         refuse(
                 TierKeys.BUCKET,
-                ".*--xa?-s3",
+                DIRECTORY_BUCKET,
                 "a general purpose bucket; Ottla cannot use a directory bucket (S3 Express)");
         // The value is not shown, since an address may hold a password.
         if (has(TierKeys.ENDPOINT) && !isPlainAddress(text(TierKeys.ENDPOINT))) {

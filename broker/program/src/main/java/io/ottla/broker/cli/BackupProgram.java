@@ -1,5 +1,7 @@
 package io.ottla.broker.cli;
 
+import java.util.List;
+import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Limits;
@@ -81,7 +83,10 @@ final class BackupProgram extends ClientCommand {
         ParseResult parsed = backup.subcommand();
         BackupPlace place = BackupOptions.place(parsed);
         Work work = switch (parsed.commandSpec().name()) {
-            case "create" -> store -> create(store, parsed);
+            case "create" -> {
+                place.checkOutsideDataFolders(RunId.PACKS);
+                yield store -> create(store, parsed);
+            }
             case "restore" -> store -> restore(store, parsed);
             case "validate" ->
                 store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
@@ -123,8 +128,9 @@ final class BackupProgram extends ClientCommand {
                             "the work on " + place + " has stopped, and can be repeated: " + RefusalReason.of(failure));
         }
         JsonObject json = result.orElseGet(JsonObject::new);
-        store.job().problems().forEach(this::complain);
-        output.json(() -> json.putTexts("problems", store.job().problems()));
+        List<String> problems = store.job().problems().stream().map(BackupPlace::inTermsOfPath).toList();
+        problems.forEach(this::complain);
+        output.json(() -> json.putTexts("problems", problems));
         return result.isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.BackupMark;
@@ -168,5 +169,19 @@ class BackupTest {
         backup.succeed("restore", "--topic", "orders=newer", "--to-datetime", newer);
         backup.succeed("restore", "--topic", "orders", "--to-datetime", deleted);
         assertThat(backup.read("orders")).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void noBackupIsWrittenIntoADataFolder(@TempDir Path home) throws Exception {
+        Path inside = Files.createDirectories(home.resolve("data/inside"));
+        Files.createFile(home.resolve("data/meta.properties"));
+        Path link = Files.createSymbolicLink(home.resolve("link"), inside);
+        String servers = "--bootstrap-server=" + site.broker.bootstrapServers();
+
+        for (Path path : List.of(home, inside, link.resolve("new"))) {
+            CommandRun run = CommandRun.of(BackupProgram::new, "backup", "create", "--path=" + path, servers);
+            assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USE);
+            assertThat(run.err()).contains("a broker's data folder");
+        }
     }
 }
