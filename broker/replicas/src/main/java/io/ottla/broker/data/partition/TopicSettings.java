@@ -89,7 +89,7 @@ public record TopicSettings(
     }
 
     private static LogConfig log(ConfigValues values) {
-        Retention retention = new Retention(retentionMs(values), values.longValue("retention.bytes"));
+        Retention retention = retention(values);
         TierConfig tier = TierConfig.of(retention, values::get);
         CleanupPolicy cleanup = CleanupPolicy.of(values.list("cleanup.policy"));
         if (tier.isEnabled()) {
@@ -116,13 +116,16 @@ public record TopicSettings(
                 tier);
     }
 
+    /** A restore may take or pause for longer than the retention, and its groups get their offsets only at its end. */
+    private static Retention retention(ConfigValues values) {
+        Optional<TopicMirror> mirror = mirrorOf(values);
+        return mirror.isPresent() && mirror.get().isUnfinishedRestore()
+                ? Retention.FOREVER
+                : new Retention(retentionMs(values), values.longValue("retention.bytes"));
+    }
+
     /** The retention of a delayed record begins when it is due, so that consumers have the whole time to read it. */
     private static long retentionMs(ConfigValues values) {
-        Optional<TopicMirror> mirror = mirrorOf(values);
-        if (mirror.isPresent() && mirror.get().isUnfinishedRestore()) {
-            // A restore may take or pause for longer than the retention.
-            return Retention.FOREVER.retentionMs();
-        }
         long retentionMs = values.longValue("retention.ms");
         return retentionMs < 0
                 ? retentionMs

@@ -1,5 +1,8 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.retention.Retention;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -35,5 +38,18 @@ class TopicSettingsTest {
                         .unpacking()
                         .recordBytesMax())
                 .isEqualTo(7_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"promoting, -1", "promoted, 7"})
+    void retentionWaitsForTheEndOfARestore(String state, long limit) {
+        Map<String, String> topic = Map.of(
+                "retention.ms", "7",
+                "retention.bytes", "7",
+                "ottla.mirror.source", "BACKUP,1000000,5,AAAAAAAAAAcAAAAAAAAABw,cluster",
+                "ottla.mirror.state", state);
+
+        assertThat(TopicSettings.of(BrokerConfigs.of(Map.of()).topicValues(topic)).log().retention())
+                .isEqualTo(new Retention(limit, limit));
     }
 }
