@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -75,12 +76,31 @@ public sealed interface Decision<R> {
      * @param validateOnly leaves the records out of the decision
      */
     static <R> Decision<R> ifRoom(List<VersionedRecord> records, R reply, boolean validateOnly, DecisionInput input) {
-        Decision<R> decision = atomic(validateOnly ? List.of() : records, reply);
-        if (decision instanceof Rejected) {
-            return decision;
+        return ifRoom(records, records.size(), reply, validateOnly, input);
+    }
+
+    private static <R> Decision<R> ifRoom(
+            List<VersionedRecord> records, int counted, R reply, boolean validateOnly, DecisionInput input) {
+        if (!validateOnly && counted > ATOMIC_RECORDS_MAX) {
+            return new Rejected<>(TOO_MANY_RECORDS);
         }
         Optional<ApiError> refusal = input.rules().budget().refusalOf(records, input.image());
-        return refusal.isPresent() ? new Rejected<>(refusal.get()) : decision;
+        return refusal.isPresent()
+                ? new Rejected<>(refusal.get())
+                : new Accepted<>(validateOnly ? List.of() : records, true, reply, List.of(), Optional.empty());
+    }
+
+    /**
+     * Like {@link #ifRoom(List, Object, boolean, DecisionInput)}, for a restore or a promotion. The client cannot divide
+     * the records for the partitions of a topic, so only the size of a batch limits those.
+     */
+    static <R> Decision<R> ifRoomForWholeTopics(
+            List<VersionedRecord> records, R reply, boolean validateOnly, DecisionInput input) {
+        int counted = 0;
+        for (VersionedRecord record : records) {
+            counted += record.message() instanceof PartitionRecord ? 0 : 1;
+        }
+        return ifRoom(records, counted, reply, validateOnly, input);
     }
 
     /** Accepts with records that may become visible one after the other. */

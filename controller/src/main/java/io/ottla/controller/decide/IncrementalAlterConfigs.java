@@ -45,7 +45,7 @@ public record IncrementalAlterConfigs(Map<ConfigResource, Map<String, Change>> c
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });
-        return Decision.ifRoom(records, outcomes, validateOnly, input);
+        return Decision.ifRoomForWholeTopics(records, outcomes, validateOnly, input);
     }
 
     private static ConfigChange change(ConfigResource resource, Map<String, Change> keys, DecisionInput input) {

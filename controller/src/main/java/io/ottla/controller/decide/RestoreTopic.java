@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Controller command: creates a topic that another cluster had, under all rules of {@link CreateTopics}.
+ * Controller command: creates a topic that another cluster had, under the rules of {@link CreateTopics}.
  *
  * @param validateOnly checks the request and writes nothing
  */
@@ -21,6 +22,9 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
 
     /** The keys of summaries in a bucket have room for nine digits. */
     static final int LEADER_EPOCH_MAX = 999_000_000;
+
+    /** A topic may have grown beyond the limit of {@link CreateTopics}. With three replicas, this many fit into a batch. */
+    static final int PARTITIONS_MAX = 50_000;
 
     private static final int NO_BROKER = -1;
 
@@ -44,12 +48,15 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
         if (input.image().topics().topic(origin.id()) != null) {
             return Decision.reject(ErrorCode.TOPIC_ALREADY_EXISTS, "A topic with the id " + origin.id() + " exists.");
         }
-        if (topic.partitions() > CreateTopics.PARTITIONS_MAX) {
-            return new Decision.Rejected<>(Decision.TOO_MANY_RECORDS);
+        if (topic.partitions() > PARTITIONS_MAX) {
+            return Decision.reject(ErrorCode.POLICY_VIOLATION, "A topic from another cluster may have up to " + PARTITIONS_MAX + " partitions.");
         }
         List<VersionedRecord> records = new ArrayList<>();
         CreateTopics.Outcome outcome = CreateTopics.create(
                 topic, Optional.of(origin), new NamesWithoutCase(input.image()), input, allowance, records);
+        if (outcome instanceof CreateTopics.Failed failed && lacksBrokersForNow(failed, input)) {
+            return Decision.reject(ErrorCode.NOT_ENOUGH_REPLICAS, "Too many brokers are stopping or down.");
+        }
         if (outcome instanceof CreateTopics.Created
                 && origin.nextProducerId() > input.image().nextProducerId()) {
             var skipped = new ProducerIdsRecord()
@@ -58,6 +65,16 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
                     .nextProducerId(origin.nextProducerId());
             records.add(new VersionedRecord(skipped, 0));
         }
-        return Decision.ifRoom(records, List.of(outcome), validateOnly, input);
+        return Decision.ifRoomForWholeTopics(records, List.of(outcome), validateOnly, input);
+    }
+
+    /** After INVALID_REPLICATION_FACTOR, a restore settles for fewer replicas. A restart of brokers must not cause that. */
+    private boolean lacksBrokersForNow(CreateTopics.Failed failed, DecisionInput input) {
+        long brokers = input.image().nodes().allBrokers().stream()
+                .filter(BrokerRegistration::hasUncordonedDirectory)
+                .count();
+        return failed.error().code() == ErrorCode.INVALID_REPLICATION_FACTOR
+                && topic.replicationFactor() > 0
+                && topic.replicationFactor() <= brokers;
     }
 }

@@ -1,5 +1,9 @@
 package io.ottla.controller.decide;
 
+import org.junit.jupiter.api.Tag;
+import io.ottla.controller.record.MetadataBatches;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.configdef.TopicMirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
@@ -57,5 +61,41 @@ class RestoreTopicTest {
                         restore("t", ID, 1, Long.MAX_VALUE)))
                 .extracting(command -> cluster.refuse(command).code())
                 .containsOnly(ErrorCode.INVALID_REQUEST);
+    }
+
+    @Test
+    void aStoppingBrokerMakesARestoreWait() {
+        cluster.withTopic("led", List.of(List.of(3, 1)));
+        cluster.accept(cluster.heartbeat(3, false, true));
+
+        assertThat(cluster.refusalCode(restore("t", ID, 1, 0)).isRetriable()).isTrue();
+    }
+
+    @Test
+    void onlyASmallerClusterRefusesTheReplicationFactor() {
+        List.of(1, 2, 3).forEach(id -> cluster.accept(cluster.heartbeat(id, true, false)));
+
+        assertThat(cluster.refusalCode(restore("t", ID, 1, 0)).isRetriable()).isTrue();
+        var failed = (CreateTopics.Failed)
+                DecidingCluster.latest().withBrokers(1, 2).accept(restore("t", ID, 1, 0)).getFirst();
+        assertThat(failed.error().code()).isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
+    }
+
+    @Test
+    @Tag("full")
+    void theLargestTopicIsCreatedAndPromoted() {
+        var source = new TopicMirror.Source(TopicMirror.BACKUP, 1_000_000, 5, ID, "former");
+        var keys = Map.of("ottla.mirror.source", source.text(), "ottla.mirror.state", "promoting");
+        var topic = new CreateTopics.NewTopic("t", RestoreTopic.PARTITIONS_MAX, (short) 3, List.of(), keys);
+        var origin = new RestoreTopic.Origin(ID, source.firstEpoch(), TopicMirror.PRODUCER_ID_MIN);
+
+        cluster.accept(new RestoreTopic(topic, origin, false));
+        Map<String, IncrementalAlterConfigs.Change> promotion =
+                Map.of("ottla.mirror.state", new IncrementalAlterConfigs.Set("promoted"));
+        cluster.accept(new IncrementalAlterConfigs(Map.of(ConfigResource.topic("t"), promotion), false));
+
+        assertThat(cluster.partition("t", topic.partitions() - 1).leaderEpoch()).isEqualTo(source.promotedEpoch());
+        assertThat(MetadataBatches.atomic(cluster.lastRecords(), 0).remaining())
+                .isLessThan(MetadataBatches.BATCH_BYTES_MAX);
     }
 }

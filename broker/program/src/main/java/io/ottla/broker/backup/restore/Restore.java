@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup restore}. It changes nothing unless the cluster can take all wanted topics. */
 public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
-    /** A promotion writes a record for each partition, and the controller takes up to 10,000 at once. */
+    /** A promotion writes a record for each partition, and those of one request become one batch. */
     private static final int RECORDS_OF_REQUEST_MAX = 5_000;
 
     /** @param restored the topics that take records now; after a dry run, those that would */

@@ -153,6 +153,9 @@ class BackupSimulationTest {
                         .id();
                 for (int partition = 0; partition < topic.logs().size(); partition++) {
                     var id = new PartitionId(topic.name() + suffix, topicId, partition);
+                    assertThat(cluster.metadata().of(id).replicas().size())
+                            .as("the replicas of %s", id)
+                            .isEqualTo(topic.facts().replicas());
                     until(id + " has a leader", () -> readyLeader(id).isPresent());
                     model.check(point, topic, readyLeader(id).orElseThrow(), commands);
                 }
