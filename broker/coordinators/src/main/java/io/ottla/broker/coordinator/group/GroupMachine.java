@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group;
 
+import java.util.Set;
 import io.ottla.broker.coordinator.group.classic.UnjoinedGroup;
 import io.ottla.broker.coordinator.group.offset.LossBook;
 import io.ottla.broker.coordinator.group.offset.Losses;
@@ -77,6 +78,9 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     private final OffsetRemoval removal;
     private final GroupSurroundings surroundings;
     private final GroupWeights weights;
+
+    /** Topics that were deleted while no coordinator ran. Their offsets stay until the next {@link #expire}. */
+    private Set<Uuid> missingAtLoad = Set.of();
 
     GroupMachine(
             AllGroups groups,
@@ -199,7 +203,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             return CoordinatorDecision.reject(refusal);
         }
         var answer =
-                new OffsetFetchDecider(offsets, surroundings.topics(), nowMs).answer(group, request.requireStable());
+                new OffsetFetchDecider(offsets, surroundings.topics(), missingAtLoad, nowMs).answer(group, request.requireStable());
         if (group.topics() == null && group.unknownTaggedFields().equals(Losses.WANTED)) {
             losses.addTo(answer, surroundings.topics(), nowMs);
         }
@@ -277,6 +281,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
+        missingAtLoad = removal.unknownTopics(surroundings.topics());
         Draft draft = new Draft(nowMs);
         groups.parts().forEach(part -> draft.takeOver(part.loaded(nowMs)));
         planExpiry(draft);

@@ -47,6 +47,25 @@ class FormerTopicsTest {
         assertThat(run.machine.offsets().count()).isZero();
     }
 
+    @Test
+    void aRecentOffsetDoesNotPassToATopicThatIsCreatedAfterLoading() {
+        commit(former, 500);
+        run.deleteTopicWhileLoading(former);
+        run.createTopic("topic", 2);
+
+        assertThat(fetched()).isEqualTo(-1);
+        assertThat(fetch(null).topics()).isEmpty();
+    }
+
+    @Test
+    void offsetsOfAMissedDeletionGoEvenIfNoTopicTakesTheName() {
+        commit(former, 500);
+        run.deleteTopicWhileLoading(former);
+        run.advance(MachineRun.RETENTION_CHECK_MS);
+
+        assertThat(run.machine.offsets().count()).isZero();
+    }
+
     /** A client may learn of a new topic earlier than the coordinator. */
     @Test
     void anOffsetMayArriveBeforeTheImageWithItsTopic() {

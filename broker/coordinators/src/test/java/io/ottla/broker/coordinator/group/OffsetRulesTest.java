@@ -25,21 +25,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the offsets of groups without members, and the answers about unknown groups. */
 class OffsetRulesTest {
-    private static final Uuid TOPIC_ID = new Uuid(5, 5);
 
     private final MachineRun run = new MachineRun(1);
+    private final Uuid committedId = run.createTopic("topic", 4);
 
     @AfterEach
     void theLogRestoresAllOffsets() {
         assertThat(run.replayed().offsets()).hasToString(run.machine.offsets().toString());
     }
 
-    private static OffsetCommitRequest commit(long offset, String metadata) {
+    private OffsetCommitRequest commit(long offset, String metadata) {
         return new OffsetCommitRequest()
                 .groupId("group")
                 .topics(List.of(new OffsetCommitRequest.OffsetCommitRequestTopic()
                         .name("topic")
-                        .topicId(TOPIC_ID)
+                        .topicId(committedId)
                         .partitions(List.of(new OffsetCommitRequest.OffsetCommitRequestPartition()
                                 .partitionIndex(3)
                                 .committedOffset(offset)
@@ -72,7 +72,7 @@ class OffsetRulesTest {
     }
 
     private String fetched() {
-        return fetched(TOPIC_ID);
+        return fetched(committedId);
     }
 
     /** Returns the id, state and type of each group. */
@@ -189,7 +189,6 @@ class OffsetRulesTest {
     @Test
     void offsetsStayWhileTheTopicsOfARegexAreUnknown() {
         OffsetCommitRequest request = commit(7, "here");
-        request.topics().getFirst().topicId(run.createTopic("topic", 4));
         committed(request);
         run.advance(MachineRun.RETENTION_MS - 1);
         join("one", "other.*");
@@ -259,12 +258,10 @@ class OffsetRulesTest {
 
     @Test
     void deletingATopicDeletesItsOffsets() {
-        Uuid topicId = run.createTopic("topic", 4);
         OffsetCommitRequest request = commit(7, "here");
-        request.topics().getFirst().topicId(topicId);
         committed(request);
 
-        run.deleteTopic(topicId);
+        run.deleteTopic(committedId);
 
         assertThat(fetched(Uuid.ZERO)).isEqualTo("-1 ");
     }

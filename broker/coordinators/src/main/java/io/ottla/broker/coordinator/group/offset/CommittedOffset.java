@@ -47,11 +47,21 @@ public record CommittedOffset(
      * so new that the coordinator does not know it yet.
      */
     boolean isOfFormerTopic(Optional<TopicsView.Topic> current, long nowMs) {
-        boolean isOfAnother = !topicId.equals(Uuid.ZERO)
-                && current.isPresent()
-                && !current.get().id().equals(topicId);
         long ageMs = nowMs - commitTimestampMs;
-        return isOfAnother && (ageMs < 0 || ageMs >= IMAGE_DELAY_MAX_MS);
+        return isOfOtherTopicThan(current) && (ageMs < 0 || ageMs >= IMAGE_DELAY_MAX_MS);
+    }
+
+    boolean isOfOtherTopicThan(Optional<TopicsView.Topic> current) {
+        return !topicId.equals(Uuid.ZERO) && current.isPresent() && !current.get().id().equals(topicId);
+    }
+
+    /** True if the offset's topic was deleted, or is so new that the coordinator does not know it yet. */
+    boolean isOfUnknownTopic(TopicsView topics) {
+        return !topicId.equals(Uuid.ZERO) && topics != TopicsView.NOTHING && topics.byId(topicId).isEmpty();
+    }
+
+    boolean isOfDeletedTopic(TopicsView topics, long nowMs) {
+        return nowMs - commitTimestampMs >= IMAGE_DELAY_MAX_MS && isOfUnknownTopic(topics);
     }
 
     GroupEvent committed(OffsetCommitKey key) {

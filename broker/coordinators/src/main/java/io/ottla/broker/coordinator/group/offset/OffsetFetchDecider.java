@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.offset;
 
+import java.util.Set;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -20,11 +21,14 @@ public final class OffsetFetchDecider {
 
     private final OffsetBook offsets;
     private final TopicsView topics;
+    private final Set<Uuid> missingAtLoad;
     private final long nowMs;
 
-    public OffsetFetchDecider(OffsetBook offsets, TopicsView topics, long nowMs) {
+    /** @param missingAtLoad the ids of the topics that had offsets but did not exist when the coordinator began */
+    public OffsetFetchDecider(OffsetBook offsets, TopicsView topics, Set<Uuid> missingAtLoad, long nowMs) {
         this.offsets = offsets;
         this.topics = topics;
+        this.missingAtLoad = missingAtLoad;
         this.nowMs = nowMs;
     }
 
@@ -51,13 +55,13 @@ public final class OffsetFetchDecider {
     private List<Integer> partitionsOf(String groupId, String topic) {
         return offsets.partitionsOf(groupId, topic).stream()
                 .filter(partition ->
-                        !offsets.get(groupId, topic, partition).isOfFormerTopic(topics.byName(topic), nowMs))
+                        !isOfFormerTopic(offsets.get(groupId, topic, partition), topic))
                 .toList();
     }
 
     /** The answer for a group that does not exist: no offsets, and no error. */
     public static OffsetFetchResponseGroup nothing(OffsetFetchRequestGroup request) {
-        return new OffsetFetchDecider(new OffsetBook(), TopicsView.NOTHING, 0).answer(request, false);
+        return new OffsetFetchDecider(new OffsetBook(), TopicsView.NOTHING, Set.of(), 0).answer(request, false);
     }
 
     private OffsetFetchResponseTopics topic(
@@ -69,7 +73,7 @@ public final class OffsetFetchDecider {
                 answers.add(none(partition).errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code()));
             } else if (offset == null
                     || isOfOtherTopic(offset.topicId(), topicId)
-                    || (topicId.equals(Uuid.ZERO) && offset.isOfFormerTopic(topics.byName(topic), nowMs))) {
+                    || (topicId.equals(Uuid.ZERO) && isOfFormerTopic(offset, topic))) {
                 answers.add(none(partition));
             } else {
                 answers.add(new OffsetFetchResponsePartitions()
@@ -80,6 +84,12 @@ public final class OffsetFetchDecider {
             }
         }
         return new OffsetFetchResponseTopics().name(topic).topicId(topicId).partitions(answers);
+    }
+
+    private boolean isOfFormerTopic(CommittedOffset offset, String topic) {
+        return missingAtLoad.contains(offset.topicId())
+                ? offset.isOfOtherTopicThan(topics.byName(topic))
+                : offset.isOfFormerTopic(topics.byName(topic), nowMs);
     }
 
     /** Tells if the offset belongs to another topic of the same name. */

@@ -35,7 +35,7 @@ public final class OffsetRemoval {
     }
 
     /**
-     * The events that remove a group's expired offsets. If a topic was deleted and created again while no coordinator
+     * The events that remove a group's expired offsets. If a topic was deleted while no coordinator
      * ran for the group, they also remove the offsets of the deleted topic.
      *
      * @param nothingLeft whether the group has no other offsets, committed or pending
@@ -49,6 +49,7 @@ public final class OffsetRemoval {
         OffsetExpiry expiry = groupId.equals(BackupMark.GROUP) ? new OffsetExpiry.Never() : group.expiry();
         offsets.forEach(groupId, (topic, partition, offset) -> {
             boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
+ || offset.isOfDeletedTopic(topics, nowMs)
                     || (!group.subscribed().test(topic) && isExpired(offset, expiry, expiryMs));
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
@@ -71,6 +72,19 @@ public final class OffsetRemoval {
 
     private boolean isExpired(CommittedOffset offset, long sinceMs, long nowMs) {
         return offset.expires() ? nowMs >= offset.expireTimestampMs() : nowMs - sinceMs >= retentionMs;
+    }
+
+    /** The ids that offsets name, and that no known topic has. */
+    public Set<Uuid> unknownTopics(TopicsView topics) {
+        Set<Uuid> unknown = new HashSet<>();
+        for (String groupId : offsets.groupIds()) {
+            offsets.forEach(groupId, (topic, partition, offset) -> {
+                if (offset.isOfUnknownTopic(topics)) {
+                    unknown.add(offset.topicId());
+                }
+            });
+        }
+        return unknown;
     }
 
     /** Removes all offsets of a group, including pending ones. */
