@@ -119,6 +119,8 @@ class BackupSimulationTest {
         }
 
         private void deleteTopics() {
+            // Their requests may still be on the way, and the answers would rightly tell of the deletion.
+            cluster.clients().endWriters();
             for (String topic : TOPICS) {
                 until(topic + " is deleted", () -> {
                     boolean exists = cluster.metadata().image().topics().topic(topic) != null;

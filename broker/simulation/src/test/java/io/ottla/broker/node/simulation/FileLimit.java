@@ -57,13 +57,15 @@ final class FileLimit {
      * Returns true if a call fails, since it needs a new connection. Now and then, its connection even fails to tell
      * the caller.
      */
-    <R> boolean failsCall(Consumer<Outcome<R>> then) {
+    <R> boolean failsCall(Consumer<Outcome<R>> then, Runnable whenLost) {
         if (!refusesFile() || cluster.random().nextBoolean()) {
             return false;
         }
         if (cluster.random().nextInt(8) > 0) {
             then.accept(new Outcome.Refused<>(NO_SOCKET));
-        }
+        } else {
+ whenLost.run();
+}
         return true;
     }
 }

@@ -22,6 +22,9 @@ import java.util.function.Consumer;
 final class SimulatedConnections implements PeerCalls {
     private static final Refusal CLOSED_PORT = new Refusal(Refusal.Cause.UNREACHABLE, "connection refused", 50);
 
+    /** {@code CallsWithDeadline} ends a lost call up to this long after its timeout. */
+    private static final long LOST_CALL_LATE_MS = 3_000;
+
     final String clientId;
     private final SimulatedLoop loop;
     private final SimulatedCluster cluster;
@@ -48,10 +51,18 @@ final class SimulatedConnections implements PeerCalls {
         loop.execute(() -> {
             if (isClosed) {
                 then.accept(new Outcome.Closed<>());
-            } else if (!loop.process().host.fileLimit.failsCall(then)) {
+            } else if (!loop.process().host.fileLimit.failsCall(then, () -> noteLost(call))) {
                 new Pending<>(node, call, then).send();
             }
         });
+    }
+
+    /** A transaction's batches keep their memory until the node gives up the question to their coordinator. */
+    private void noteLost(PeerCall<?> call) {
+        if (call.api() == ApiKey.ADD_PARTITIONS_TO_TXN) {
+            cluster.log().trace("node " + loop.process().id + " loses its question about a transaction");
+            loop.process().holdUpFor(call.timeoutMs() + LOST_CALL_LATE_MS);
+        }
     }
 
     /**

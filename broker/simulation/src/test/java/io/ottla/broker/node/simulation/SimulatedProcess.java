@@ -92,7 +92,7 @@ final class SimulatedProcess implements Machine {
             cluster.log().comesFrom(this);
             disk.setTime(nowMs());
             if (threads.isDiskSlow() || !cluster.metadata().isKnownTo(this)) {
-                heldUpMs = steadyMs();
+                holdUpFor(0);
             }
             workWhileDue();
         }
@@ -135,6 +135,10 @@ final class SimulatedProcess implements Machine {
     /** The last time at which a fault or outdated metadata gave the node a reason to let requests wait. */
     long heldUpMs() {
         return Math.max(heldUpMs, pausedUntilMs);
+    }
+
+    void holdUpFor(long ms) {
+        heldUpMs = Math.max(heldUpMs, steadyMs() + ms);
     }
 
     // Its end, and faults.

@@ -11,7 +11,11 @@ final class WrongDefaults {
 
     /** Returns a fault that always strikes the same host, so that most nodes keep the right settings. */
     static Runnable fault(SimulatedCluster cluster) {
-        SimulatedHost host = cluster.anyOf(cluster.hosts());
+        // An earlier storm may have left its error.
+        SimulatedHost host = cluster.hosts().stream()
+                .filter(SimulatedHost::hasAddedSettings)
+                .findFirst()
+                .orElse(cluster.anyOf(cluster.hosts()));
         return () -> restart(host, cluster.random().nextInt(3) == 0 ? "" : cluster.anyOf(TYPOS));
     }
 
