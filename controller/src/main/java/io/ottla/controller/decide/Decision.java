@@ -1,8 +1,8 @@
 package io.ottla.controller.decide;
 
-import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.PartitionRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

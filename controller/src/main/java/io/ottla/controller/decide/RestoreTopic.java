@@ -49,7 +49,9 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
             return Decision.reject(ErrorCode.TOPIC_ALREADY_EXISTS, "A topic with the id " + origin.id() + " exists.");
         }
         if (topic.partitions() > PARTITIONS_MAX) {
-            return Decision.reject(ErrorCode.POLICY_VIOLATION, "A topic from another cluster may have up to " + PARTITIONS_MAX + " partitions.");
+            return Decision.reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "A topic from another cluster may have up to " + PARTITIONS_MAX + " partitions.");
         }
         List<VersionedRecord> records = new ArrayList<>();
         CreateTopics.Outcome outcome = CreateTopics.create(

@@ -1,16 +1,16 @@
 package io.ottla.controller.decide;
 
-import org.junit.jupiter.api.Tag;
-import io.ottla.controller.record.MetadataBatches;
-import io.ottla.controller.image.ConfigResource;
-import io.ottla.controller.configdef.TopicMirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.record.MetadataBatches;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RestoreTopicTest {
@@ -76,8 +76,10 @@ class RestoreTopicTest {
         List.of(1, 2, 3).forEach(id -> cluster.accept(cluster.heartbeat(id, true, false)));
 
         assertThat(cluster.refusalCode(restore("t", ID, 1, 0)).isRetriable()).isTrue();
-        var failed = (CreateTopics.Failed)
-                DecidingCluster.latest().withBrokers(1, 2).accept(restore("t", ID, 1, 0)).getFirst();
+        var failed = (CreateTopics.Failed) DecidingCluster.latest()
+                .withBrokers(1, 2)
+                .accept(restore("t", ID, 1, 0))
+                .getFirst();
         assertThat(failed.error().code()).isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
     }
 

@@ -1,9 +1,9 @@
 package io.ottla.broker.config;
 
 import io.ottla.storage.dirs.MetaProperties;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.ottla.storage.object.StoreSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,9 @@ public record BackupPlace(StoreSettings store, String prefix) {
         try {
             return path.toRealPath();
         } catch (IOException notCreatedYet) {
-            return path.getParent() == null ? path : withoutLinks(path.getParent()).resolve(path.getFileName());
+            return path.getParent() == null
+                    ? path
+                    : withoutLinks(path.getParent()).resolve(path.getFileName());
         }
     }
 

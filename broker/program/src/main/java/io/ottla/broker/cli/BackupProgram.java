@@ -1,6 +1,5 @@
 package io.ottla.broker.cli;
 
-import java.util.List;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
@@ -20,6 +19,7 @@ import io.ottla.storage.object.ObjectStore;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -128,7 +128,8 @@ final class BackupProgram extends ClientCommand {
                             "the work on " + place + " has stopped, and can be repeated: " + RefusalReason.of(failure));
         }
         JsonObject json = result.orElseGet(JsonObject::new);
-        List<String> problems = store.job().problems().stream().map(BackupPlace::inTermsOfPath).toList();
+        List<String> problems =
+                store.job().problems().stream().map(BackupPlace::inTermsOfPath).toList();
         problems.forEach(this::complain);
         output.json(() -> json.putTexts("problems", problems));
         return result.isPresent();

@@ -59,8 +59,10 @@ class BackupOptionsTest {
         assertThat(BackupPlace.of("s3://b/a/c/", Optional.of(file))).isEqualTo(new BackupPlace(bucket, "a/c/"));
         assertThat(BackupPlace.of("s3://b", Optional.of(file)).prefix()).isEmpty();
 
-        assertThatThrownBy(() -> BackupPlace.of("s3://my bucket", Optional.of(file))).hasMessageContaining("--path");
-        assertThat(BackupPlace.inTermsOfPath("check rsm.config.storage.s3.bucket.name")).endsWith("name in --path");
+        assertThatThrownBy(() -> BackupPlace.of("s3://my bucket", Optional.of(file)))
+                .hasMessageContaining("--path");
+        assertThat(BackupPlace.inTermsOfPath("check rsm.config.storage.s3.bucket.name"))
+                .endsWith("name in --path");
 
         Files.writeString(file, "s3.region=here");
         assertThatThrownBy(() -> BackupPlace.of("s3://b", Optional.of(file)))

@@ -1,10 +1,10 @@
 package io.ottla.broker.cli;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.testkit.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,33 +1,33 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.cli.connect.Connector;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import java.util.random.RandomGenerator;
-import java.util.SplittableRandom;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import io.ottla.broker.backup.upkeep.Validation;
-import io.ottla.broker.backup.store.UnwrittenException;
-import io.ottla.broker.backup.format.RunId;
-import io.ottla.broker.cli.connect.CommandClient;
-import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.backup.save.Backup;
-import io.ottla.storage.object.FolderStore;
-import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.Limits;
-import io.ottla.broker.backup.store.BackupStore;
-import io.ottla.broker.peer.client.ClientClock;
-import io.ottla.storage.disk.sim.SimulatedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Limits;
+import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.UnwrittenException;
+import io.ottla.broker.backup.upkeep.Validation;
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.object.FolderStore;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests that a backup whose store is full can still be pruned. */
 @Tag("full")
@@ -75,8 +75,10 @@ class FullBackupStoreTest {
     private void copyAll(long keptDays) throws Exception {
         clock.sleep(2 * DAY_MS);
         disk.setTime(clock.nowMs());
-        var order = new Backup.Order(any -> true, true, Long.MAX_VALUE, Optional.of(keptDays * DAY_MS), Optional.empty());
-        var servers = List.of(new PeerAddress("127.0.0.1", site.broker.endpoints().getFirst().port()));
+        var order =
+                new Backup.Order(any -> true, true, Long.MAX_VALUE, Optional.of(keptDays * DAY_MS), Optional.empty());
+        var servers = List.of(
+                new PeerAddress("127.0.0.1", site.broker.endpoints().getFirst().port()));
         try (var brokers = new CommandClient(new Connector(ClientSecurity.NONE), servers)) {
             new Backup(brokers, store(), order).run();
         }

@@ -1,6 +1,5 @@
 package io.ottla.broker.coordinator.group;
 
-import java.util.Set;
 import io.ottla.broker.coordinator.group.classic.UnjoinedGroup;
 import io.ottla.broker.coordinator.group.offset.LossBook;
 import io.ottla.broker.coordinator.group.offset.Losses;
@@ -57,6 +56,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -202,8 +202,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         if (refusal != ErrorCode.NONE) {
             return CoordinatorDecision.reject(refusal);
         }
-        var answer =
-                new OffsetFetchDecider(offsets, surroundings.topics(), missingAtLoad, nowMs).answer(group, request.requireStable());
+        var answer = new OffsetFetchDecider(offsets, surroundings.topics(), missingAtLoad, nowMs)
+                .answer(group, request.requireStable());
         if (group.topics() == null && group.unknownTaggedFields().equals(Losses.WANTED)) {
             losses.addTo(answer, surroundings.topics(), nowMs);
         }

@@ -1,12 +1,12 @@
 package io.ottla.broker.backup.restore;
 
-import io.ottla.wire.io.Uuid;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +37,8 @@ record Namesakes(BackupStore store, Wish wish) {
         }
         List<String> found = find(chosen, earlier);
         if (!found.isEmpty()) {
-            throw new LastingException(String.join("; ", found) + ". For the newer one, use --to-datetime "
-                    + Shown.time(chosen.timeMs()));
+            throw new LastingException(
+                    String.join("; ", found) + ". For the newer one, use --to-datetime " + Shown.time(chosen.timeMs()));
         }
     }
 
@@ -56,7 +56,8 @@ record Namesakes(BackupStore store, Wish wish) {
             store.job().progress(() -> "searching for deleted topics with the same names, at " + time);
             idsIn(earlier.get(i)).forEach((name, id) -> {
                 if (!id.equals(chosen.topicIds().get(name)) && open.remove(name)) {
-                    found.add(name + " was deleted and created again. For the deleted topic, use --to-datetime " + time);
+                    found.add(
+                            name + " was deleted and created again. For the deleted topic, use --to-datetime " + time);
                 }
             });
         }

@@ -1,6 +1,5 @@
 package io.ottla.broker.backup.save;
 
-import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
@@ -11,6 +10,7 @@ import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.upkeep.Pruning;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.observe.status.Words;

@@ -1,6 +1,5 @@
 package io.ottla.broker.backup.upkeep;
 
-import java.util.function.Predicate;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
@@ -15,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Deletes old points, and the objects that no point needs. Objects with other names than a run's are left alone. */
 public record Pruning(BackupStore store) {

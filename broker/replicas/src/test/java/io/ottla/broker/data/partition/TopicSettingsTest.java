@@ -1,13 +1,13 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.retention.Retention;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.storage.retention.Retention;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which value counts if two settings contradict each other. */
 class TopicSettingsTest {
@@ -49,7 +49,9 @@ class TopicSettingsTest {
                 "ottla.mirror.source", "BACKUP,1000000,5,AAAAAAAAAAcAAAAAAAAABw,cluster",
                 "ottla.mirror.state", state);
 
-        assertThat(TopicSettings.of(BrokerConfigs.of(Map.of()).topicValues(topic)).log().retention())
+        assertThat(TopicSettings.of(BrokerConfigs.of(Map.of()).topicValues(topic))
+                        .log()
+                        .retention())
                 .isEqualTo(new Retention(limit, limit));
     }
 }

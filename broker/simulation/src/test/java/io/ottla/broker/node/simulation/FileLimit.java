@@ -64,8 +64,8 @@ final class FileLimit {
         if (cluster.random().nextInt(8) > 0) {
             then.accept(new Outcome.Refused<>(NO_SOCKET));
         } else {
- whenLost.run();
-}
+            whenLost.run();
+        }
         return true;
     }
 }

@@ -52,12 +52,16 @@ public record CommittedOffset(
     }
 
     boolean isOfOtherTopicThan(Optional<TopicsView.Topic> current) {
-        return !topicId.equals(Uuid.ZERO) && current.isPresent() && !current.get().id().equals(topicId);
+        return !topicId.equals(Uuid.ZERO)
+                && current.isPresent()
+                && !current.get().id().equals(topicId);
     }
 
     /** True if the offset's topic was deleted, or is so new that the coordinator does not know it yet. */
     boolean isOfUnknownTopic(TopicsView topics) {
-        return !topicId.equals(Uuid.ZERO) && topics != TopicsView.NOTHING && topics.byId(topicId).isEmpty();
+        return !topicId.equals(Uuid.ZERO)
+                && topics != TopicsView.NOTHING
+                && topics.byId(topicId).isEmpty();
     }
 
     boolean isOfDeletedTopic(TopicsView topics, long nowMs) {

@@ -1,6 +1,5 @@
 package io.ottla.broker.coordinator.group.offset;
 
-import java.util.Set;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -11,6 +10,7 @@ import io.ottla.wire.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import io.ottla.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Answers an OffsetFetch request with the committed offsets of one group. Changes no state. The caller must first check
@@ -54,8 +54,7 @@ public final class OffsetFetchDecider {
     /** The topic's partitions with committed offsets. Leaves out offsets of a deleted topic with the same name. */
     private List<Integer> partitionsOf(String groupId, String topic) {
         return offsets.partitionsOf(groupId, topic).stream()
-                .filter(partition ->
-                        !isOfFormerTopic(offsets.get(groupId, topic, partition), topic))
+                .filter(partition -> !isOfFormerTopic(offsets.get(groupId, topic, partition), topic))
                 .toList();
     }
 

@@ -49,7 +49,7 @@ public final class OffsetRemoval {
         OffsetExpiry expiry = groupId.equals(BackupMark.GROUP) ? new OffsetExpiry.Never() : group.expiry();
         offsets.forEach(groupId, (topic, partition, offset) -> {
             boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
- || offset.isOfDeletedTopic(topics, nowMs)
+                    || offset.isOfDeletedTopic(topics, nowMs)
                     || (!group.subscribed().test(topic) && isExpired(offset, expiry, expiryMs));
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
