@@ -150,6 +150,17 @@ class LogRecoveryTest {
         assertThat(bed.append("more")).isEqualTo(50);
     }
 
+    @Test
+    void aGapBetweenSegmentsCanBeFound() throws IOException {
+        fill(50);
+        assertThat(bed.log.cuts().firstMissingOffset()).isEqualTo(50);
+        String lost = secondSegment();
+        bed.disk.delete(bed.folder.resolve(lost));
+        killAndOpen(0);
+
+        assertThat(bed.log.cuts().firstMissingOffset()).isEqualTo(Long.parseLong(lost.replace(".log", "")));
+    }
+
     private String secondSegment() {
         return bed.names().stream()
                 .filter(name -> name.endsWith(".log"))

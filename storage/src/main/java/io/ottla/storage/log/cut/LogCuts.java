@@ -9,6 +9,7 @@ import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.BatchPlace;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,6 +69,28 @@ public final class LogCuts {
         return index <= 0 || isCompacted()
                 ? log.localStartOffset()
                 : Math.max(log.logStartOffset(), log.segments.get(index).baseOffset());
+    }
+
+    /**
+     * The first offset that is missing at the end of a segment, as after a power failure, or else the log's end. Reads
+     * the last batches of each segment. In a compacted log, a gap tells nothing.
+     */
+    public long firstMissingOffset() {
+        for (int i = 0; !isCompacted() && i < log.segments.count() - 1; i++) {
+            long end = Math.max(log.logStartOffset(), readableEndOf(log.segments.get(i)));
+            if (end < log.endOfSegment(i)) {
+                return end;
+            }
+        }
+        return log.logEndOffset();
+    }
+
+    private long readableEndOf(LogSegment segment) {
+        try {
+            return guard.runRepeatable("reading", segment::readNextOffset);
+        } catch (CorruptLogException damaged) {
+            return segment.baseOffset();
+        }
     }
 
     private boolean isCompacted() {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * Cuts each replica of a reversed topic at its {@link Fork}, and keeps the records in files. Until then, the replica
  * neither leads nor follows. The topic's keys and the log alone tell that a cut is due, so it also happens after a kill or
  * an absence. Owned by a shard.
+ *
+ * <p>No other replica repairs what a power failure has taken from the middle of a partition's only log. Such a log is cut
+ * at its first missing offset, so that the source fills it again.
  */
 public final class ReversalCuts implements LeadGate, PartitionWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReversalCuts.class);
@@ -70,12 +74,12 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
     @Override
     public Leadership admit(PartitionLog log, TopicSettings settings, Leadership decided) {
         if (settings.mirror().isPresent() && !due.containsKey(log.partition())) {
-            check(log, settings.mirror().get());
+            check(log, settings.mirror().get(), !decided.replicated() && !settings.isTiered());
         }
         return due.containsKey(log.partition()) ? decided.postponed() : decided;
     }
 
-    private void check(PartitionLog log, TopicMirror mirror) {
+    private void check(PartitionLog log, TopicMirror mirror, boolean isOnlyCopy) {
         Optional<Fork> fork = mirror.forkOf(log.partition().partition());
         int firstEpoch = mirror.source().firstEpoch();
         if (fork.isEmpty() || Objects.equals(checkedEpochs.put(log.partition(), firstEpoch), firstEpoch)) {
@@ -84,8 +88,9 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
         // No batch confirms the epoch of an empty log. So it goes back only while the source can fill it again.
         boolean isEmpty = log.logStartOffset() == log.stagedEndOffset();
         boolean isOld = log.epochs().latest().orElse(-1) < firstEpoch && !(isEmpty && mirror.isPromoted());
-        if (isOld && log.stagedEndOffset() > fork.get().cutOffset()) {
-            due.put(log.partition(), new Cut(fork.get().cutOffset()));
+        boolean mayHaveGap = isOnlyCopy && !isEmpty && !mirror.isPromoted();
+        if (isOld && (mayHaveGap || log.stagedEndOffset() > fork.get().cutOffset())) {
+            due.put(log.partition(), new Cut(fork.get().cutOffset(), mayHaveGap));
         }
     }
 
@@ -123,18 +128,36 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
     /** The cut of one log, which is tried until it succeeds. */
     private final class Cut {
         private final FollowerCuts cuts = new FollowerCuts(table, points, new KeptRecords(table));
-        private final long offset;
+        private final long forkOffset;
+        private final boolean mayHaveGap;
         private boolean hasBegun;
         private boolean hasWarned;
 
-        Cut(long offset) {
-            this.offset = offset;
+        Cut(long forkOffset, boolean mayHaveGap) {
+            this.forkOffset = forkOffset;
+            this.mayHaveGap = mayHaveGap;
         }
 
         void attempt(Partition partition, ShardTurn turn) {
             if (isStopped || due.get(partition.name()) != this) {
                 return;
             }
+            table.failures()
+                    .guardedRead(
+                            partition,
+                            turn,
+                            () -> OptionalLong.of(offsetIn(partition.log())),
+                            error -> OptionalLong.empty())
+                    .ifPresentOrElse(
+                            offset -> cutAt(offset, partition, turn),
+                            () -> retry(partition, Fault.Plain.CUT_FAILED, turn));
+        }
+
+        private long offsetIn(PartitionLog log) {
+            return mayHaveGap ? Math.min(forkOffset, log.cuts().firstMissingOffset()) : forkOffset;
+        }
+
+        private void cutAt(long offset, Partition partition, ShardTurn turn) {
             if (partition.log().stagedEndOffset() <= offset) {
                 end(partition);
                 return;
@@ -160,11 +183,13 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
 
         private void end(Partition partition) {
             if (due.remove(partition.name(), this)) {
-                LOG.info(
-                        "{} is a mirror from offset {} on. Print the records that it had there with: ottla salvage --records {}",
-                        partition,
-                        partition.log().logEndOffset(),
-                        partition.log().folder());
+                if (!partition.log().cuts().files().isEmpty()) {
+                    LOG.info(
+                            "{} is a mirror from offset {} on. Print the records that it had there with: ottla salvage --records {}",
+                            partition,
+                            partition.log().logEndOffset(),
+                            partition.log().folder());
+                }
                 noteFileOf(partition.log());
                 leadAgain.accept(partition.name(), partition.topicId());
             }

@@ -176,7 +176,12 @@ final class ReversalChecks {
                 .getFirst()
                 .committedFrom(0)
                 .filter(batch -> batch.partitionLeaderEpoch() < promotedEpoch));
-        long shared = before.entrySet().stream()
+        // Records that the old site has lost must be copied again, and so must those after them.
+        long firstLost = theirs.keySet().stream()
+                .filter(offset -> before.lowerKey(offset) != null && !before.containsKey(offset))
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        long shared = before.headMap(firstLost).entrySet().stream()
                 .takeWhile(each -> each.getValue().equals(theirs.get(each.getKey())))
                 .count();
         int firstEpoch = old.keys().orElseThrow().source().firstEpoch();
