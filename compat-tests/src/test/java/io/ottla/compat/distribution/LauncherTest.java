@@ -138,7 +138,8 @@ class LauncherTest {
             assertThat(start.exitCode()).as(start.toString()).isEqualTo(1);
             assertThat(start.errors())
                     .isEqualToIgnoringNewLines("ottla: cannot start: listener PLAINTEXT cannot be opened at " + address
-                            + ": another program has the port; stop it, or choose another port");
+                            + ": another program has the port (is Ottla already running?);"
+ + " stop it, or choose another port");
         }
     }
 

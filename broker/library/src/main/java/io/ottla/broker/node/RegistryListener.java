@@ -4,6 +4,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
+import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
@@ -46,7 +47,7 @@ final class RegistryListener {
                     tls,
                     node.metrics());
         } catch (IOException e) {
-            throw new IOException("the schema registry cannot be served at " + wanted + ": " + e.getMessage(), e);
+            throw new IOException("the schema registry cannot be served at " + wanted + ": " + BindFailure.reason(e), e);
         }
         node.parts().add("The port of the schema registry", endpoint::close);
     }

@@ -137,7 +137,7 @@ class MetricsListenerTest {
 
             assertThatThrownBy(() -> Ottla.start(settings))
                     .isInstanceOf(BrokerStartException.class)
-                    .hasMessage("metrics cannot be served at " + taken + ": Address already in use");
+                    .hasMessageStartingWith("metrics cannot be served at " + taken + ": another program has the port");
             assertThat(settings.storage().metadataLogDir()).doesNotExist();
         }
     }

@@ -4,7 +4,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 
 /** Explains why a listener could not be opened, and what to do. */
-final class BindFailure {
+public final class BindFailure {
     private static final int FIRST_PORT_FOR_ALL = 1024;
 
     private BindFailure() {}
@@ -15,10 +15,7 @@ final class BindFailure {
         }
         String told = cause.getMessage();
         if (!(cause instanceof BindException) || told == null) {
-            return told == null ? "the kernel gave no reason" : told;
-        }
-        if (told.contains("in use")) {
-            return "another program has the port; stop it, or choose another port";
+            return reason(cause);
         }
         if (told.contains("assign")) {
             return "this machine has no such address; choose one that it has, or leave out the host to use all";
@@ -26,6 +23,17 @@ final class BindFailure {
         if (told.contains("ermission") && wanted.getPort() < FIRST_PORT_FOR_ALL) {
             return "ports below " + FIRST_PORT_FOR_ALL + " are for root; choose another port";
         }
-        return told;
+        return reason(cause);
+    }
+
+    /** Gives only the advice that holds for HTTP listeners too, whose addresses have other defaults. */
+    public static String reason(Throwable cause) {
+        String told = cause.getMessage();
+        if (told == null) {
+            return "the kernel gave no reason";
+        }
+        return cause instanceof BindException && told.contains("in use")
+                ? "another program has the port (is Ottla already running?); stop it, or choose another port"
+                : told;
     }
 }

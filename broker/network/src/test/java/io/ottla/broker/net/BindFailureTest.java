@@ -45,7 +45,8 @@ class BindFailureTest {
 
             assertThat(refused).isNotNull();
             assertThat(BindFailure.reason(wanted, refused))
-                    .isEqualTo("another program has the port; stop it, or choose another port");
+                    .isEqualTo("another program has the port (is Ottla already running?);"
+ + " stop it, or choose another port");
         }
     }
 

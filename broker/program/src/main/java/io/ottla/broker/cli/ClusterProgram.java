@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -49,6 +50,9 @@ final class ClusterProgram extends Command {
      * the exit code.
      */
     private volatile boolean isServing;
+
+    /** The port in use that has kept the cluster from its default ports. */
+    private OptionalInt avoidedPort = OptionalInt.empty();
 
     ClusterProgram(Path launcher, InputStream in, PrintStream out, PrintStream err) {
         super(out, err);
@@ -132,7 +136,8 @@ final class ClusterProgram extends Command {
             throw new SettingsException("--nodes " + count + " is not a number from 1 to " + NODES_MAX);
         }
         Optional<Integer> given = CommandLineModel.value(parsed, "--port", Integer.class);
-        int port = given.isPresent() ? given.get() : LocalCluster.freePorts(PORT, count);
+        avoidedPort = given.isPresent() ? OptionalInt.empty() : LocalCluster.takenPort(PORT, 2 * count);
+        int port = avoidedPort.isPresent() ? LocalCluster.freePorts(PORT, count) : given.orElse(PORT);
         LocalCluster.checkPorts("--port", port, 2 * count);
         Path folder = CommandLineModel.value(parsed, "--data", Path.class).orElse(Path.of("cluster"));
         Map<String, Integer> firstPorts = new TreeMap<>();
@@ -225,6 +230,9 @@ final class ClusterProgram extends Command {
         output.say("The cluster is ready after "
                 + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
                 + cluster.addresses());
+        avoidedPort.ifPresent(port -> output.say("Port " + port
+                + " is in use, perhaps by another broker, so this cluster has other ports. To reach it, give each tool"
+                + " --bootstrap-server " + cluster.addresses()));
         cluster.schemaRegistryUrl().ifPresent(url -> output.say("Its schema registry is at " + url));
         output.json(() -> new JsonObject()
                 .put("bootstrapServer", cluster.addresses())

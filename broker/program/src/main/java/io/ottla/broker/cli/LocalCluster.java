@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -73,7 +74,7 @@ final class LocalCluster {
     /** Finds free ports in a row for {@code count} nodes, two for each. The search begins at {@code from}. */
     static int freePorts(int from, int count) {
         for (int first = from; first + 2 * count <= PORT_MAX; first += 2 * count) {
-            if (IntStream.range(first, first + 2 * count).allMatch(LocalCluster::isFree)) {
+            if (takenPort(first, 2 * count).isEmpty()) {
                 return first;
             }
         }
@@ -90,12 +91,15 @@ final class LocalCluster {
             throw new SettingsException(option + " " + first + " is wrong: ports go from 1 to " + PORT_MAX
                     + ", and the nodes need " + count + " in a row");
         }
-        for (int port = first; port < first + count; port++) {
-            if (!isFree(port)) {
-                throw new SettingsException("port " + port + " is in use, and the nodes need all ports from " + first
-                        + " to " + (first + count - 1) + "; choose another first port with " + option);
-            }
-        }
+        takenPort(first, count).ifPresent(port -> {
+            throw new SettingsException("port " + port + " is in use, and the nodes need all ports from " + first
+                    + " to " + (first + count - 1) + "; choose another first port with " + option);
+        });
+    }
+
+    /** Returns the lowest port in use among {@code count} ports in a row; empty if all are free. */
+    static OptionalInt takenPort(int first, int count) {
+        return IntStream.range(first, first + count).filter(port -> !isFree(port)).findFirst();
     }
 
     private static boolean isFree(int port) {

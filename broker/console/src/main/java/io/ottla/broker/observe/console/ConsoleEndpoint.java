@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
@@ -132,7 +133,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(
                     "the console cannot be served at " + address.getHostString() + ":" + address.getPort() + ": "
-                            + e.getMessage(),
+                            + BindFailure.reason(e),
                     e);
         }
         endpoint.start();

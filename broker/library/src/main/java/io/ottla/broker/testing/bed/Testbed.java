@@ -6,6 +6,7 @@ import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.TestListener;
+import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.broker.testing.OttlaControl;
 import io.ottla.broker.testing.call.WrongArgumentException;
@@ -60,7 +61,7 @@ public final class Testbed implements AutoCloseable {
                 TemporaryFolders.deleteEmpty(settings.storage().logDirs());
             }
             throw new BrokerStartException(
-                    "ottla.test.listener cannot be opened at " + wanted + ": " + e.getMessage(), e);
+                    "ottla.test.listener cannot be opened at " + wanted + ": " + BindFailure.reason(e), e);
         }
     }
 

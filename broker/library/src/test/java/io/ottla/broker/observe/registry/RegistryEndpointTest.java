@@ -172,6 +172,6 @@ class RegistryEndpointTest {
         int port = URI.create(registry.url()).getPort();
 
         assertThatThrownBy(() -> Ottla.start(settings(port)))
-                .hasMessageContaining("the schema registry cannot be served at localhost:" + port);
+                .hasMessageContainingAll("the schema registry cannot be served at localhost:" + port, "is Ottla already running?");
     }
 }

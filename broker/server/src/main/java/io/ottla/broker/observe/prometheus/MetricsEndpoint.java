@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.HttpListener;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
@@ -103,7 +104,7 @@ public final class MetricsEndpoint implements AutoCloseable {
                     host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port),
                     HttpListener.DEFAULT_BACKLOG);
         } catch (IOException e) {
-            throw new IOException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage(), e);
+            throw new IOException("metrics cannot be served at " + host + ":" + port + ": " + BindFailure.reason(e), e);
         }
         MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, listener);
         listener.start(Map.of(

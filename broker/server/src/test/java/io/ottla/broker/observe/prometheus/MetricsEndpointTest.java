@@ -130,7 +130,7 @@ class MetricsEndpointTest {
 
         assertThatThrownBy(() -> MetricsEndpoint.open("localhost", port, metrics, Optional::empty))
                 .isInstanceOf(IOException.class)
-                .hasMessage("metrics cannot be served at localhost:" + port + ": Address already in use");
+                .hasMessageStartingWith("metrics cannot be served at localhost:" + port + ": another program has the port");
     }
 
     @Test
