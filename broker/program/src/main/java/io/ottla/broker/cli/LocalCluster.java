@@ -122,7 +122,7 @@ final class LocalCluster {
             for (LocalNode node : List.copyOf(starting)) {
                 Optional<String> failure = node.failure();
                 if (failure.isPresent()) {
-                    return Optional.of("node " + node.id() + " did not start: " + failure.get());
+                    return Optional.of("node " + node.id() + " did not start: " + failure.get() + "; its log is " + node.log());
                 }
                 if (node.isReady()) {
                     starting.remove(node);

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * A node of a {@link LocalCluster}, in a process of its own. Its folder has the settings, the log and the data:
@@ -30,8 +31,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>For use by one thread. Any thread may call {@link #isAlive}, {@link #process} and {@link #awaitEnd}.
  */
 final class LocalNode {
-    /** Removed from the node's messages, since {@code ottla cluster} begins its own messages with it. */
-    private static final String MESSAGE_PREFIX = "ottla: ";
+    /** Removed from the node's messages, which become part of a message of {@code ottla cluster}. */
+    private static final Pattern MESSAGE_PREFIX =
+            Pattern.compile("^(ottla:|Caused by:|Exception in thread \"[^\"]*\") ");
 
     /** The locale's character set, in which the node writes. */
     private static final Charset OUTPUT =
@@ -93,7 +95,7 @@ final class LocalNode {
         return data().resolve(MetaProperties.FILE_NAME);
     }
 
-    private Path log() {
+    Path log() {
         return folder.resolve("ottla.log");
     }
 
@@ -138,7 +140,8 @@ final class LocalNode {
         if (process.isAlive() || isReady()) {
             return Optional.empty();
         }
-        List<String> lines = lines();
+        // Without its indented frames, a stack trace ends with its root cause.
+        List<String> lines = lines().stream().filter(line -> !line.isBlank() && !line.startsWith("\t")).toList();
         return Optional.of(lines.isEmpty() ? "it ended without a message" : withoutPrefix(lines.getLast()));
     }
 
@@ -161,7 +164,7 @@ final class LocalNode {
     }
 
     private static String withoutPrefix(String line) {
-        return line.startsWith(MESSAGE_PREFIX) ? line.substring(MESSAGE_PREFIX.length()) : line;
+        return MESSAGE_PREFIX.matcher(line).replaceFirst("");
     }
 
     boolean isAlive() {

@@ -193,7 +193,7 @@ class LocalClusterTest {
         Files.writeString(
                 temp.resolve("launcher"), "case $3 in *node-1*) exec sleep 300 ;; *) echo 'disk full' ;; esac");
         try {
-            assertThat(cluster.start(cluster.nodes())).contains("node 2 did not start: disk full");
+            assertThat(cluster.start(cluster.nodes())).contains("node 2 did not start: disk full; its log is " + temp.resolve("my cluster/node-2/ottla.log"));
         } finally {
             cluster.stop();
         }
@@ -235,6 +235,21 @@ class LocalClusterTest {
         node.process().waitFor();
 
         assertThat(node.failure()).contains("cannot start: disk full");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', java.lang.Error: outer",
+        "Caused by: java.io.IOException: inner\\n\\t... 1 more\\n\\n, java.io.IOException: inner"
+    })
+    void aCrashIsReportedByItsRootCause(String causes, String reason) throws Exception {
+        String trace = "Exception in thread \"main\" java.lang.Error: outer\\n\\tat Main.main(Main.java:1)\\n" + causes;
+        Path launcher = Files.writeString(temp.resolve("launcher"), "printf '" + trace + "'");
+        LocalNode node = new LocalNode(1, PORT, temp, launcher);
+        node.start();
+        node.awaitEnd();
+
+        assertThat(node.failure()).contains(reason);
     }
 
     /** The node writes in the character set of its locale, here in ISO 8859-1. */
