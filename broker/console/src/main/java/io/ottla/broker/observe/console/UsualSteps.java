@@ -22,6 +22,8 @@ final class UsualSteps {
             "Heartbeat REBALANCE_IN_PROGRESS",
             "JoinGroup REBALANCE_IN_PROGRESS",
             "SyncGroup REBALANCE_IN_PROGRESS",
+            // An admin client learns that the group may be a classic one, and asks again with DescribeGroups.
+            "ConsumerGroupDescribe GROUP_ID_NOT_FOUND",
             // A newer client learns which versions it may use.
             "ApiVersions UNSUPPORTED_VERSION");
 

@@ -53,6 +53,8 @@ class UsualStepsTest {
     @CsvSource({
         "Heartbeat, REBALANCE_IN_PROGRESS, true",
         "OffsetCommit, REBALANCE_IN_PROGRESS, false",
+        "ConsumerGroupDescribe, GROUP_ID_NOT_FOUND, true",
+        "DescribeGroups, GROUP_ID_NOT_FOUND, false",
         "ApiVersions, UNSUPPORTED_VERSION, true",
         "Produce, UNSUPPORTED_VERSION, false",
         "Produce, NOT_ENOUGH_REPLICAS, false"
