@@ -35,6 +35,8 @@ class ManualLinksTest {
     /** A test class in backticks, perhaps with a method after a number sign. */
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+Test)(?:#(\\w+))?`");
 
+    private static final Pattern OWN_KEY_AT_CREATION = Pattern.compile("topics\\b.*--config[ ='\"]+ottla\\.[\\w.]+=");
+
     // A sentence may go on in the next line of a Java string, a comment or YAML.
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+ \"");
     private static final Pattern LINE_BREAK = Pattern.compile("\\s*\n\\s*(?:(?:\\*|//|#) )?");
@@ -111,6 +113,16 @@ class ManualLinksTest {
         }
         assertThat(named).isNotEmpty();
         assertThat(missing).isEmpty();
+    }
+
+    /** Kafka's tool refuses these keys before it asks the broker. */
+    @Test
+    void noPageGivesOttlasKeysToTheToolForTopics() throws IOException {
+        for (Path page : HEADINGS.keySet()) {
+            assertThat(Files.readString(page).replace("\\\n", " ").lines())
+                    .as("%s", page)
+                    .noneMatch(OWN_KEY_AT_CREATION.asPredicate());
+        }
     }
 
     private static boolean hasTest(String className, String method) throws IOException {

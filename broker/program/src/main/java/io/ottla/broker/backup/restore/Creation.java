@@ -117,8 +117,8 @@ final class Creation {
             settings.put(RETENTION, raised);
             depart(
                     name,
-                    RETENTION + " rises from " + facts.valueOf(RETENTION, "")
-                            + " by the point's age, so that its records do not expire at once");
+                    "Retention is extended by the age of the point, so that old records do not expire at once. "
+                            + "The original " + RETENTION + " was " + facts.valueOf(RETENTION, "") + " for");
         });
         return settings;
     }

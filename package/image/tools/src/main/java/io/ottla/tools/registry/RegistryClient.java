@@ -128,7 +128,7 @@ public final class RegistryClient {
                 isFound
                         ? "the schema registry fails at " + places
                         : "no schema registry answers at " + places
-                                + ". Start one, or name it by --schema-registry URL");
+                                + ". Start Ottla with --schemas, or name another registry by --schema-registry URL");
     }
 
     private static String reasonOf(IOException failure) {
