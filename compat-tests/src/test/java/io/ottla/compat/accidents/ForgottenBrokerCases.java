@@ -41,7 +41,10 @@ class ForgottenBrokerCases {
                     .start();
             try {
                 new Patience(Duration.ofMinutes(2))
-                        .await(line, () -> !process.isAlive() || Files.readString(output).contains("Ctrl-C"));
+                        .await(
+                                line,
+                                () -> !process.isAlive()
+                                        || Files.readString(output).contains("Ctrl-C"));
                 return Files.readString(output);
             } finally {
                 process.destroy();

@@ -139,7 +139,7 @@ class LauncherTest {
             assertThat(start.errors())
                     .isEqualToIgnoringNewLines("ottla: cannot start: listener PLAINTEXT cannot be opened at " + address
                             + ": another program has the port (is Ottla already running?);"
- + " stop it, or choose another port");
+                            + " stop it, or choose another port");
         }
     }
 

@@ -47,7 +47,8 @@ final class RegistryListener {
                     tls,
                     node.metrics());
         } catch (IOException e) {
-            throw new IOException("the schema registry cannot be served at " + wanted + ": " + BindFailure.reason(e), e);
+            throw new IOException(
+                    "the schema registry cannot be served at " + wanted + ": " + BindFailure.reason(e), e);
         }
         node.parts().add("The port of the schema registry", endpoint::close);
     }

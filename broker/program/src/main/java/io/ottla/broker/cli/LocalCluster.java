@@ -99,7 +99,9 @@ final class LocalCluster {
 
     /** Returns the lowest port in use among {@code count} ports in a row; empty if all are free. */
     static OptionalInt takenPort(int first, int count) {
-        return IntStream.range(first, first + count).filter(port -> !isFree(port)).findFirst();
+        return IntStream.range(first, first + count)
+                .filter(port -> !isFree(port))
+                .findFirst();
     }
 
     private static boolean isFree(int port) {
@@ -122,7 +124,8 @@ final class LocalCluster {
             for (LocalNode node : List.copyOf(starting)) {
                 Optional<String> failure = node.failure();
                 if (failure.isPresent()) {
-                    return Optional.of("node " + node.id() + " did not start: " + failure.get() + "; its log is " + node.log());
+                    return Optional.of(
+                            "node " + node.id() + " did not start: " + failure.get() + "; its log is " + node.log());
                 }
                 if (node.isReady()) {
                     starting.remove(node);

@@ -141,7 +141,9 @@ final class LocalNode {
             return Optional.empty();
         }
         // Without its indented frames, a stack trace ends with its root cause.
-        List<String> lines = lines().stream().filter(line -> !line.isBlank() && !line.startsWith("\t")).toList();
+        List<String> lines = lines().stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                .toList();
         return Optional.of(lines.isEmpty() ? "it ended without a message" : withoutPrefix(lines.getLast()));
     }
 

@@ -193,7 +193,9 @@ class LocalClusterTest {
         Files.writeString(
                 temp.resolve("launcher"), "case $3 in *node-1*) exec sleep 300 ;; *) echo 'disk full' ;; esac");
         try {
-            assertThat(cluster.start(cluster.nodes())).contains("node 2 did not start: disk full; its log is " + temp.resolve("my cluster/node-2/ottla.log"));
+            assertThat(cluster.start(cluster.nodes()))
+                    .contains("node 2 did not start: disk full; its log is "
+                            + temp.resolve("my cluster/node-2/ottla.log"));
         } finally {
             cluster.stop();
         }

@@ -172,6 +172,7 @@ class RegistryEndpointTest {
         int port = URI.create(registry.url()).getPort();
 
         assertThatThrownBy(() -> Ottla.start(settings(port)))
-                .hasMessageContainingAll("the schema registry cannot be served at localhost:" + port, "is Ottla already running?");
+                .hasMessageContainingAll(
+                        "the schema registry cannot be served at localhost:" + port, "is Ottla already running?");
     }
 }

@@ -130,7 +130,8 @@ class MetricsEndpointTest {
 
         assertThatThrownBy(() -> MetricsEndpoint.open("localhost", port, metrics, Optional::empty))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("metrics cannot be served at localhost:" + port + ": another program has the port");
+                .hasMessageStartingWith(
+                        "metrics cannot be served at localhost:" + port + ": another program has the port");
     }
 
     @Test
