@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that the commands, options, variables and kinds of findings of the release 1.0.0 (commit 5d544def7) still
  * exist. {@link #main} took {@code commands-1.0.0.txt} from that release's help, and it is never made anew.
+ * {@code commands-1.1.0.txt} has the lines that 1.1.0 adds.
  */
 @Tag("long")
 class ReleasedCommandsTest {
@@ -44,9 +45,11 @@ class ReleasedCommandsTest {
     void eachCommandAndOptionStillExists() throws IOException {
         Set<String> present = names();
 
-        try (InputStream text = getClass().getResourceAsStream("/distribution/commands-1.0.0.txt")) {
-            assertThat(new String(text.readAllBytes(), UTF_8).lines().filter(name -> !present.contains(name)))
-                    .isEmpty();
+        for (String release : List.of("1.0.0", "1.1.0")) {
+            try (InputStream text = getClass().getResourceAsStream("/distribution/commands-" + release + ".txt")) {
+                assertThat(new String(text.readAllBytes(), UTF_8).lines().filter(name -> !present.contains(name)))
+                        .isEmpty();
+            }
         }
     }
 
@@ -61,7 +64,10 @@ class ReleasedCommandsTest {
                 for (String step : candidates(command)) {
                     names.add("ottla " + command + " " + step);
                     // Only these steps have a help of their own.
-                    names.addAll(command.equals("mirror") ? options(command + " " + step) : List.of());
+                    names.addAll(
+                            Set.of("mirror", "backup", "schemas").contains(command)
+                                    ? options(command + " " + step)
+                                    : List.of());
                 }
             }
         }

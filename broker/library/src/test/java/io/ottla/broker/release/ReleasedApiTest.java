@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * Tests that programs which were compiled against a release (commit bb1f3c956) still link and run. The files in
  * {@code resources/release} were made with that release's jars, and are never made anew: {@link #main} wrote
  * {@code api-3.txt}, and {@code javac --release 21} turned {@code ControlProgram.java} into {@code control-3.jar}.
- * {@code api-1.0.0.txt} has only the lines that 1.0.0 adds.
+ * The files of later releases have only the lines that they add.
  *
  * <p>A record that gets a new component keeps its released constructor.
  */
@@ -45,6 +45,7 @@ class ReleasedApiTest {
     void eachReleasedSignatureStillExists() throws IOException, ClassNotFoundException {
         assertThat(PublicApi.missing(getClass(), "/release/api-3.txt")).isEmpty();
         assertThat(PublicApi.missing(getClass(), "/release/api-1.0.0.txt")).isEmpty();
+        assertThat(PublicApi.missing(getClass(), "/release/api-1.1.0.txt")).isEmpty();
     }
 
     @Test

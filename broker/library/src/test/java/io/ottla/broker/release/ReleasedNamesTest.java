@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Tests that the settings, metrics and routes of the release 1.0.0 (commit 5d544def7) still exist. The lists in
  * {@code resources/release} are never made anew. {@link #main} wrote {@code names-1.0.0.txt} with that release's jars.
- * {@code routes-1.0.0.txt} has the routes in its sources, and this test passes with its jars.
+ * {@code routes-1.0.0.txt} has the routes in its sources, and this test passes with its jars. The files of 1.1.0
+ * have the lines that it adds.
  *
  * <p>{@code ReleasedCommandsTest} in {@code compat-tests} has the commands.
  */
@@ -70,16 +72,21 @@ class ReleasedNamesTest {
     }
 
     private static List<String> released(String name) throws IOException {
-        try (InputStream text = ReleasedNamesTest.class.getResourceAsStream("/release/" + name)) {
-            return new String(text.readAllBytes(), UTF_8).lines().toList();
+        List<String> lines = new ArrayList<>();
+        for (String release : List.of("1.0.0", "1.1.0")) {
+            try (InputStream text =
+                    ReleasedNamesTest.class.getResourceAsStream("/release/" + name + "-" + release + ".txt")) {
+                lines.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());
+            }
         }
+        return lines;
     }
 
     @Test
     void eachSettingAndMetricStillExists() throws IOException {
         List<String> present = names(Checkout.root().resolve("docs/metrics.md"));
 
-        assertThat(released("names-1.0.0.txt"))
+        assertThat(released("names"))
                 .filteredOn(name -> !present.contains(name))
                 .isEmpty();
     }
@@ -105,7 +112,7 @@ class ReleasedNamesTest {
             Predicate<String> isMissing = route -> isMissing(broker, route.split(" ", -1));
 
             assertThat(madeUp).allMatch(isMissing);
-            assertThat(released("routes-1.0.0.txt")).filteredOn(isMissing).isEmpty();
+            assertThat(released("routes")).filteredOn(isMissing).isEmpty();
         }
     }
 
