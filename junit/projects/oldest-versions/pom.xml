@@ -25,7 +25,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit</artifactId>
-      <version>1.0.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
