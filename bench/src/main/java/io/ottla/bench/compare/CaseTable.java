@@ -319,23 +319,22 @@ final class CaseTable {
 
     /**
      * The cases of docs/performance.md, the most important first. Those of a family share their brokers, which saves most
-     * of the warming up. A former installation takes part in the first three families only, which saves time.
+     * of the warming up.
      */
     static final List<Family> MANUAL = List.of(
             START,
             PRODUCTION,
             RESTARTS,
-            GROUPS.without(Role.FORMER),
-            TLS.without(Role.FORMER),
-            picked(CLUSTER.name(), "cluster, batches").without(Role.FORMER),
+            GROUPS,
+            TLS,
+            picked(CLUSTER.name(), "cluster, batches"),
             picked(
-                            "One node",
-                            "ProducerPerformance",
-                            "lz4, acks=all",
-                            "lz4, all batches",
-                            "one record, 64",
-                            "hot, 1 MiB")
-                    .without(Role.FORMER));
+                    "One node",
+                    "ProducerPerformance",
+                    "lz4, acks=all",
+                    "lz4, all batches",
+                    "one record, 64",
+                    "hot, 1 MiB"));
 
     private CaseTable() {}
 
