@@ -107,8 +107,7 @@ final class CaseTable {
                     Row.of(Measure.RESIDENT_MIB),
                     P50_STOCK,
                     P99_STOCK)
-            .without(Role.REFERENCE)
-            .without(Role.FORMER);
+            .without(Role.REFERENCE);
 
     /** The last cluster of the first stage goes on as the warm one. */
     private static final Family PRODUCTION = new Family(

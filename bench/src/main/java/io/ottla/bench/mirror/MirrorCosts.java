@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Copies one backlog by Ottla's mirror, and by MirrorMaker 2 into Kafka. Also times a planned promotion. */
@@ -59,6 +60,7 @@ public final class MirrorCosts {
         }
         try (Target target = kind.create(settings)) {
             target.start();
+            createTopicsAt(target);
             Process copier = mirrorMaker(target, folder);
             try {
                 measure(target, List.of(target.pid(), copier.pid()), figures);
@@ -66,6 +68,26 @@ public final class MirrorCosts {
                 copier.destroyForcibly().waitFor();
                 target.kill();
             }
+        }
+    }
+
+    /** MirrorMaker would ask for all topics at once, and Kafka refuses that with 10,000 partitions. */
+    private void createTopicsAt(Target target) throws InterruptedException {
+        try (Admin from = Backlog.admin(source);
+                Admin to = Backlog.admin(target)) {
+            for (var topic : from.describeTopics(from.listTopics().names().get())
+                    .allTopicNames()
+                    .get()
+                    .values()) {
+                if (topic.name().startsWith(Backlog.TOPIC)) {
+                    to.createTopics(List.of(new NewTopic(
+                                    topic.name(), topic.partitions().size(), (short) 1)))
+                            .all()
+                            .get();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the topics for MirrorMaker cannot be created", e);
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Makes one step of a search work in short slices, with rests between them. A client's request that needs the same core
- * then waits for one slice at most, and the search's garbage causes few pauses.
+ * then waits less, and the search's garbage causes fewer pauses.
  */
 public final class Pace {
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
