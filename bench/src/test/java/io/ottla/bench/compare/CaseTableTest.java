@@ -69,17 +69,13 @@ class CaseTableTest {
         assertThat(Role.values()).allMatch(role -> production.needsAfter(0, role));
         assertThat(Role.values())
                 .filteredOn(role -> production.needsAfter(1, role))
-                .containsExactly(Role.OTTLA);
+                .containsExactlyInAnyOrder(Role.OTTLA, Role.FORMER);
         assertThat(production.needsAfter(2, Role.OTTLA)).isFalse();
     }
 
     @Test
-    void theManualsRunMeasuresTheFormerInstallationWhereverAGoalNeedsIt() {
-        assertThat(cases(CaseTable.MANUAL))
-                .filteredOn(one -> one.rows().stream()
-                        .anyMatch(row -> row.goal(Role.FORMER).isPresent()))
-                .hasSize(5)
-                .allMatch(one -> one.isFor(Role.FORMER));
+    void theManualsRunMeasuresTheFormerInstallationInEachCase() {
+        assertThat(cases(CaseTable.MANUAL)).isNotEmpty().allMatch(one -> one.isFor(Role.FORMER));
     }
 
     private static List<Case> cases(List<Family> families) {
