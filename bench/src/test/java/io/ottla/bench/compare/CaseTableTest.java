@@ -63,7 +63,7 @@ class CaseTableTest {
 
     /** Clusters that are no longer needed must not run beside the one that is measured. */
     @Test
-    void onlyOttlaStaysForTheLastStageOfProduction() {
+    void kafkaEndsBeforeTheLastStageOfProduction() {
         Family production =
                 Selection.of(CaseTable.FAMILIES, false, List.of("production")).getFirst();
         assertThat(Role.values()).allMatch(role -> production.needsAfter(0, role));
