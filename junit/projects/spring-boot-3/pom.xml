@@ -10,7 +10,7 @@
   </parent>
   <groupId>com.example</groupId>
   <artifactId>orders-with-spring-boot-3</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <name>Ottla :: junit in a project with Spring Boot 3</name>
 
   <properties>
