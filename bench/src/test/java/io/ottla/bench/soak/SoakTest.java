@@ -49,9 +49,9 @@ class SoakTest {
     @Test
     void withAcksFromTheLeaderAloneARealLossIsFound() throws Exception {
         assumeTrue(Networks.arePermitted(), "needs " + Means.NAMESPACES.description());
-        // With this seed, the first cut strikes one node alone, and lasts long enough for an election.
+        // With this seed, each node is cut off in turn, long enough for an election. One of them may lead nothing.
         Judgement judgement =
-                soak(new Plan(Duration.ofMinutes(1), 2, "1", List.of(FaultKind.CUT_OFF), Plan.USUAL_CORES));
+                soak(new Plan(Duration.ofMinutes(2), 198, "1", List.of(FaultKind.CUT_OFF), Plan.USUAL_CORES));
         assertThat(judgement.findings().counts()).containsKey(Anomaly.Kind.LOST_WRITE);
     }
 }
