@@ -59,7 +59,8 @@ class MirrorAdviceTest {
         String offer = sites.run("start", "old", "--topics", "_schemas|i.*").err();
 
         assertThat(offer).contains("leave it out by: --topics '");
-        assertThat(sites.succeed("start", "old", "--topics", offer.split("'", -1)[1]))
+        String pattern = offer.substring(offer.indexOf("--topics '")).split("'", -1)[1];
+        assertThat(sites.succeed("start", "old", "--topics", pattern))
                 .contains("2 matching topics with 2 partitions: i-n, in");
     }
 
