@@ -37,14 +37,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
       - name: Give the checkout to root, for Git and for tests in user namespaces
         run: chown -R root:root .
-      # In a container, HOME is not root's home. The cache goes by HOME, and Maven by the user.
-      - name: Let Maven use the cached libraries
-        run: mkdir -p "$HOME/.m2/repository" /root/.m2 && ln -s "$HOME/.m2/repository" /root/.m2/
       - run: .ci/install maven
       - run: .ci/run
