@@ -216,7 +216,7 @@ final class ClusterProgram extends Command {
         TestedCluster nodes = new TestedCluster(settings, Main.EmbeddedBroker::giveUp);
         Runnable stop = () -> {
             nodes.close();
-            Runtime.getRuntime().halt(ExitCode.OK);
+            endAfterSignal();
         };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
         sayReady(cluster, since);
@@ -312,8 +312,13 @@ final class ClusterProgram extends Command {
             Thread.currentThread().interrupt();
         }
         if (isServing) {
-            // Otherwise the process would exit with the signal's number.
-            Runtime.getRuntime().halt(ExitCode.OK);
+            endAfterSignal();
         }
+    }
+
+    private void endAfterSignal() {
+        output.say("The cluster has stopped");
+        // Otherwise the process would exit with the signal's number.
+        Runtime.getRuntime().halt(ExitCode.OK);
     }
 }

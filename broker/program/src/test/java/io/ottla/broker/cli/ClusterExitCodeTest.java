@@ -38,7 +38,7 @@ class ClusterExitCodeTest {
     }
 
     @Test
-    void aClusterThatIsStoppedByASignalExitsWith0() throws Exception {
+    void aClusterThatIsStoppedByASignalSaysSoAndExitsWith0() throws Exception {
         Process cluster = cluster("echo 'Ottla 1 ready at localhost'; exec cat");
         try (BufferedReader lines = cluster.inputReader()) {
             String line = lines.readLine();
@@ -46,8 +46,10 @@ class ClusterExitCodeTest {
                 line = lines.readLine();
             }
             assertThat(line).isNotNull();
-            cluster.destroy();
+            // Unlike the process itself, its handle leaves the output open.
+            cluster.toHandle().destroy();
 
+            assertThat(lines.lines()).containsExactly("The cluster has stopped");
             assertThat(cluster.waitFor()).isEqualTo(ExitCode.OK);
         } finally {
             cluster.destroyForcibly();
