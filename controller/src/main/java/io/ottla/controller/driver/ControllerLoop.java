@@ -476,7 +476,7 @@ final class ControllerLoop implements Controller, QuorumMember {
     }
 
     private void fail(Throwable cause) {
-        LOG.error("Controller {} stops after an error", settings.nodeId(), cause);
+        LOG.error("Controller {} stops after an error: {}", settings.nodeId(), cause.toString());
         inbox.stop();
         active.ifPresent(leading -> leading.refuseAll(FAILED));
         log.abandon();

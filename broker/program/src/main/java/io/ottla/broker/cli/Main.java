@@ -4,8 +4,12 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.machine.SystemMemory;
+import io.ottla.storage.dirs.MetaProperties;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.DirectMemory;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -81,10 +85,28 @@ public final class Main {
 
         /** Ends the process, so that its supervisor can start it again. The last line on standard error says why. */
         static void giveUp(Throwable cause) {
-            LoggerFactory.getLogger(Main.class).error("The broker has failed and ends", cause);
-            System.err.println("ottla: the broker has failed: " + Program.reason(cause));
+            Optional<String> advice = adviceForRemovedFolder(cause);
+            if (advice.isPresent()) {
+                LoggerFactory.getLogger(Main.class).error("The broker has failed and ends: {}", advice.get());
+            } else {
+                LoggerFactory.getLogger(Main.class).error("The broker has failed and ends", cause);
+            }
+            System.err.println("ottla: the broker has failed: " + advice.orElse(Program.reason(cause)));
             Runtime.getRuntime().halt(ExitCode.FAILED);
         }
+    }
+
+    /** Empty if the failure has another cause. */
+    static Optional<String> adviceForRemovedFolder(Throwable failure) {
+        Throwable inner = failure instanceof StorageFailure ? failure : failure.getCause();
+        // A new topic may have made the folder again, but not the file that marks it as formatted.
+        if (inner instanceof StorageFailure refused
+                && refused.getCause() instanceof NoSuchFileException
+                && Files.notExists(refused.logDir().resolve(MetaProperties.FILE_NAME))) {
+            return Optional.of("its data folder " + refused.logDir() + " was removed, moved or unmounted while in use."
+                    + " If you need its records, put it back before the next start");
+        }
+        return Optional.empty();
     }
 
     private static final class StopThread extends Thread {
