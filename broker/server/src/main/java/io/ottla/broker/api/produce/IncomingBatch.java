@@ -9,6 +9,7 @@ import io.ottla.wire.io.Uuid;
  * A batch for one partition of a Produce request. Its records are checked, but not yet appended.
  *
  * @param place the partition's index in the request, counted over all topics
+ * @param apiVersion that of the request
  * @param topicId the topic's id when the request came. The append is refused if a new topic has taken the name since
  * @param sentBytes the size of the batch in the request
  * @param admission the result of the checks
@@ -17,6 +18,7 @@ import io.ottla.wire.io.Uuid;
  */
 record IncomingBatch(
         int place,
+        int apiVersion,
         TopicPartition partition,
         Uuid topicId,
         int sentBytes,

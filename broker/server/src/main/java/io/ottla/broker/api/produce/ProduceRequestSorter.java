@@ -164,6 +164,7 @@ final class ProduceRequestSorter {
         ByteBuffer bytes = bytes(incoming.partition());
         return new IncomingBatch(
                 place,
+                incoming.call().context().apiVersion(),
                 incoming.target(),
                 topic.id(),
                 bytes.remaining(),

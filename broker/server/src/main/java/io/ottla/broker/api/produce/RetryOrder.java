@@ -28,6 +28,12 @@ final class RetryOrder {
     /** The default of {@code delivery.timeout.ms}. By then, the producer has given the batch up. */
     private static final long MEMORY_MS = 120_000;
 
+    /**
+     * kafkajs sends up to version 7. After the refusal of one batch, it gives the sequences of the request's accepted
+     * batches to other records, which are then dropped as duplicates. So a mere suspicion must not refuse its batches.
+     */
+    private static final int FIRST_VERSION_WITH_SAFE_RETRY = 8;
+
     private static final int REFUSALS_MAX = 10_000;
     private static final long REVIEW_EVERY_MS = 1_000;
 
@@ -87,6 +93,7 @@ final class RetryOrder {
         boolean mayOvertake = partition.wasElectedAfter(turn.steadyMs() - MEMORY_MS)
                 && batch.sequence().first() > 0
                 && batch.transaction() == null
+                && batch.apiVersion() >= FIRST_VERSION_WITH_SAFE_RETRY
                 && !knows(partition, writerOf(batch));
         if (refusals.isEmpty() && !mayOvertake) {
             return batch.admission();
@@ -98,7 +105,8 @@ final class RetryOrder {
             return OVERTAKES;
         }
         refusals.remove(writer);
-        return earliest == null && mayOvertake ? MAY_OVERTAKE : batch.admission();
+        // A full memory may have lost this producer's refusal. Each of its retries would then be refused too.
+        return earliest == null && mayOvertake && refusals.size() < REFUSALS_MAX ? MAY_OVERTAKE : batch.admission();
     }
 
     private static Writer writerOf(IncomingBatch batch) {

@@ -148,6 +148,14 @@ class RetryOrderTest {
     }
 
     @Test
+    void anElectionCostsNoRetryInTheVersionsOfKafkajs() {
+        takeOverFromAnotherLeader();
+
+        assertThat(send(7, request(PRODUCER, 0, 3))).isEqualTo(NONE);
+        assertThat(send(8, request(PRODUCER + 1, 0, 3))).isEqualTo(NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
     void aBatchThatFoundTooFewReplicasComesFirstOnAnyConnection() {
         new ReplicatedTopic(broker, 2, 1);
         assertThat(send(Requests.PRODUCE, request(PRODUCER, 0, 0).acks((short) -1)))
@@ -217,20 +225,34 @@ class RetryOrderTest {
         assertThat(List.of(send(Integer.MAX_VALUE), send(0))).containsOnly(NONE);
     }
 
-    @Test
-    void aFloodOfRefusalsDisplacesTheOldest() {
-        assertThat(send(0)).isEqualTo(UNKNOWN_TOPIC_OR_PARTITION);
+    /** A request with as many other producers as a shard remembers. */
+    private ProduceRequest flood(int sequence) {
         ProduceRequest flood = request(PRODUCER, 0, 0);
         flood.topicData()
                 .getFirst()
                 .partitionData(LongStream.rangeClosed(1, 10_000)
-                        .mapToObj(i -> request(PRODUCER + i, 0, 0)
+                        .mapToObj(i -> request(PRODUCER + i, 0, sequence)
                                 .topicData()
                                 .getFirst()
                                 .partitionData()
                                 .getFirst())
                         .toList());
-        assertThat(send(Requests.PRODUCE, flood)).isEqualTo(UNKNOWN_TOPIC_OR_PARTITION);
+        return flood;
+    }
+
+    @Test
+    void aFloodOfUnknownProducersCostsNoSecondRetry() {
+        takeOverFromAnotherLeader();
+        assertThat(send(8)).isEqualTo(NOT_LEADER_OR_FOLLOWER);
+        assertThat(send(Requests.PRODUCE, flood(8))).isEqualTo(NOT_LEADER_OR_FOLLOWER);
+
+        assertThat(send(8)).isEqualTo(NONE);
+    }
+
+    @Test
+    void aFloodOfRefusalsDisplacesTheOldest() {
+        assertThat(send(0)).isEqualTo(UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(send(Requests.PRODUCE, flood(0))).isEqualTo(UNKNOWN_TOPIC_OR_PARTITION);
         broker.createTopic(TOPIC, 1);
 
         assertThat(send(1)).isEqualTo(NONE);
