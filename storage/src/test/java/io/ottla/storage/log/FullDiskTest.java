@@ -251,6 +251,20 @@ class FullDiskTest {
         assertCompactsLater();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {".log.swap", ".index.swap", ".timeindex.swap"})
+    void aRestartEndsACompactionWhoseLastRenameWasRefused(String refused) {
+        CompactionTask task = beginCompaction();
+        refuse((operation, path) ->
+                operation == Operation.RENAME && path.toString().endsWith(refused));
+        assertThatThrownBy(() -> bed.run(task)).isInstanceOf(StorageFailure.class);
+        assertThat(bed.log.hasFailed()).isTrue();
+        makeRoom();
+        restartAfterKill();
+
+        assertThat(bed.describe()).containsExactly("1..1 1:a=2", "2..2 2:b=1");
+    }
+
     private void assertCompactsLater() {
         assertThat(bed.names()).noneMatch(name -> name.endsWith(".cleaned") || name.endsWith(".swap"));
         makeRoom();

@@ -1,8 +1,10 @@
 package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +102,29 @@ class KeepingCutTest {
             boolean isHalfRepaired = reason == CutFile.Reason.REPAIR && end > 0 && end < RECORDS;
             assertThat(bed.log.health().isDamaged()).isEqualTo(isHalfRepaired);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRenameThatAFullDiskRefusesLosesNoRecord(int allowedRenames) throws IOException {
+        fill(LogTestBed.simulated(1));
+        int[] renames = {0};
+        bed.simulatedDisk().inject((operation, path) -> {
+            boolean keepsRecords = operation == SimulatedDisk.Operation.RENAME
+                    && path.getFileName().toString().matches("0+[48]\\.log|cutting-.*");
+            return keepsRecords && renames[0]++ >= allowedRenames
+                    ? Optional.of(new DiskFullException(path, null))
+                    : Optional.empty();
+        });
+        assertThatThrownBy(() -> cut(2, CutFile.Reason.REVERSED)).isInstanceOf(StorageFailure.class);
+        assertThat(bed.log.hasFailed()).isTrue();
+        bed.simulatedDisk().heal();
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.open(0, RECORDS, false);
+        cut(2, CutFile.Reason.REVERSED);
+
+        assertThat(bed.readAll(0)).containsOnlyKeys(0L, 1L);
+        assertThat(kept()).containsExactlyInAnyOrderElementsOf(range(2, RECORDS));
     }
 
     private static boolean crashes(Runnable work) {
