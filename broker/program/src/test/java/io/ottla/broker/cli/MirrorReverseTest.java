@@ -187,8 +187,8 @@ class MirrorReverseTest {
     }
 
     @Test
-    void aCompactedLogWithoutOwnRecordsStays() throws Exception {
-        copy(Map.of(), Map.of("cleanup.policy", "compact"));
+    void aCompactedLogWithoutOwnRecordsStaysIfEachWasFlushed() throws Exception {
+        copy(Map.of(), Map.of("cleanup.policy", "compact", "flush.messages", "1"));
         promote();
         second.send(TOPIC, "a");
 

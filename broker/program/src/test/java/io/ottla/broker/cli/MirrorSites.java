@@ -6,6 +6,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,6 +101,9 @@ final class MirrorSites implements AutoCloseable {
                     .set("offsets.topic.num.partitions", "1")
                     .set("share.coordinator.state.topic.num.partitions", "1")
                     .set("transaction.state.log.num.partitions", "1");
+            if (settings.containsKey("log.dir")) {
+                builder.data(Path.of(settings.get("log.dir")));
+            }
             settings.forEach(builder::set);
             this.broker = Ottla.start(builder.build());
             this.client = client;

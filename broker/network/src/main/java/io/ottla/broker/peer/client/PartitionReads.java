@@ -185,7 +185,7 @@ public final class PartitionReads {
         long beganNanos = System.nanoTime();
         FetchResponse answer = brokers.ask(source.leader(), request, FetchResponse.class);
         if (answer.responses().isEmpty()) {
-            return new Fetched(answer.errorCode(), Optional.empty());
+            return new Fetched(answer.errorCode(), Optional.empty(), -1);
         }
         FetchResponse.PartitionData data =
                 answer.responses().getFirst().partitions().getFirst();
@@ -197,7 +197,7 @@ public final class PartitionReads {
             throw new IOException("the records of " + source.partition()
                     + " have not arrived in time; if they are remote, check the bucket");
         }
-        return new Fetched(data.errorCode(), Optional.of(batches));
+        return new Fetched(data.errorCode(), Optional.of(batches), data.highWatermark());
     }
 
     public static FetchRequest fetchRequest(LedPartition source, long offset, int bytesMax) {
@@ -213,5 +213,5 @@ public final class PartitionReads {
     }
 
     /** @param batches if there are several, the last may be cut off. Empty if the answer leaves the partition out, as it does for a throttled client */
-    public record Fetched(short errorCode, Optional<ByteBuffer> batches) {}
+    public record Fetched(short errorCode, Optional<ByteBuffer> batches, long highWatermark) {}
 }

@@ -3,12 +3,14 @@ package io.ottla.broker.mirror.keep;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -25,8 +27,11 @@ import java.util.stream.IntStream;
 final class ForkSearch {
     private final TopicLogs own;
     private final TopicLogs source;
+    private final TopicImage topic;
     private final boolean isTiered;
     private final boolean isCompacted;
+    /** A power failure can take unflushed records from the middle of a log, and compaction makes such gaps too. */
+    private final boolean hidesLosses;
     /** The source still has each tombstone that came after this time, and keeps it until a copy would go stale. */
     private final long recentMs;
 
@@ -69,6 +74,9 @@ final class ForkSearch {
         TopicSettings here = round.view.settingsOf(source.topic());
         this.own = TopicLogs.here(round, source.topic());
         this.source = source;
+        this.topic = round.topic(source.topic());
+        this.hidesLosses =
+                here.log().cleanup().compacts() && here.log().flushes().messages() > 1;
         this.isTiered = here.isTiered();
         this.isCompacted = here.log().cleanup().compacts()
                 || settings.getOrDefault("cleanup.policy", "").contains("compact");
@@ -81,9 +89,11 @@ final class ForkSearch {
 
     /** The forks as the offsets alone show them. This takes few requests, and clients may write meanwhile. */
     List<Fork> estimate() throws IOException {
-        return usable(bounds().stream()
-                .map(each -> forkAt(each.forkMax(), each, false))
-                .toList());
+        List<Fork> forks = new ArrayList<>();
+        for (Bounds bounds : bounds()) {
+            forks.add(forkAt(bounds.forkMax(), bounds, mayHideLoss(forks.size())));
+        }
+        return usable(forks);
     }
 
     /** The forks as the records show them. The logs here must stand still. */
@@ -116,12 +126,23 @@ final class ForkSearch {
         if (offset <= bounds.firstShared()) {
             return forkAt(offset, bounds, false);
         }
-        Pair last = pairAt(partition, offset - 1);
-        if (!mayAgree(last, offset - 1)) {
+        Optional<Pair> agreeing = agreeingPairAt(partition, offset - 1);
+        if (agreeing.isEmpty()) {
             return forkAt(firstDifference(partition, bounds.firstShared(), offset - 1), bounds, false);
         }
+        Pair last = agreeing.get();
         boolean mayLackTombstones = bounds.sourceEnd() > offset && last.own().maxTimestamp() < recentMs;
-        return forkAt(offset, bounds, isCompacted && (!last.isEqual() || mayLackTombstones));
+        return forkAt(
+                offset, bounds, mayHideLoss(partition) || (isCompacted && (!last.isEqual() || mayLackTombstones)));
+    }
+
+    private boolean mayHideLoss(int partition) {
+        return hidesLosses && hasOneReplica(partition);
+    }
+
+    /** Several replicas repair each other's gaps. */
+    private boolean hasOneReplica(int partition) {
+        return topic.partition(partition).replicas().size() == 1;
     }
 
     /** A binary search. The logs differ at {@code differing}, and count as equal before {@code first}. */
@@ -130,7 +151,7 @@ final class ForkSearch {
         long high = differing;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (mayAgree(pairAt(partition, middle), middle)) {
+            if (agreeingPairAt(partition, middle).isPresent()) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -139,8 +160,13 @@ final class ForkSearch {
         return low;
     }
 
-    private Pair pairAt(int partition, long offset) throws IOException {
-        return new Pair(own.batchAt(partition, offset), source.batchAt(partition, offset));
+    /** Empty if the logs differ at this offset. A power failure may have left only empty segments after it here. */
+    private Optional<Pair> agreeingPairAt(int partition, long offset) throws IOException {
+        Optional<RecordBatch> ours = hasOneReplica(partition)
+                ? own.findBatch(partition, offset)
+                : Optional.of(own.batchAt(partition, offset));
+        RecordBatch theirs = source.batchAt(partition, offset);
+        return ours.map(batch -> new Pair(batch, theirs)).filter(pair -> mayAgree(pair, offset));
     }
 
     private boolean mayAgree(Pair pair, long offset) {

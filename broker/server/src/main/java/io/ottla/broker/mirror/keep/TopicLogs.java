@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -95,15 +96,26 @@ record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, 
 
     /** The committed batch with this offset, or the first one after a gap. */
     RecordBatch batchAt(int partition, long offset) throws IOException {
+        return findBatch(partition, offset)
+                .orElseThrow(() -> new IOException(
+                        nameOf(partition) + " has no records " + place + " from offset " + offset + " on"));
+    }
+
+    /** Like {@link #batchAt}, but empty if the offset lies in a gap at the end of the committed records. */
+    Optional<RecordBatch> findBatch(int partition, long offset) throws IOException {
         var led = new LedPartition(
                 topicId, nameOf(partition), leaders.get(partition).id());
         PartitionReads.Fetched fetched = PartitionReads.fetch(brokers, led, offset, 1);
         String problem = "offset " + offset + " of " + led.partition() + " cannot be read " + place;
         Reply.of(fetched.errorCode(), null).orThrow(reply -> problem + ": " + reply.reason());
+        ByteBuffer batches = fetched.batches().orElseGet(() -> ByteBuffer.allocate(0));
+        if (!batches.hasRemaining() && offset < fetched.highWatermark()) {
+            return Optional.empty();
+        }
         try {
-            BatchCursor cursor = new BatchCursor(fetched.batches().orElseGet(() -> ByteBuffer.allocate(0)));
+            BatchCursor cursor = new BatchCursor(batches);
             if (cursor.advance() && LegacyBatch.isIntact(cursor.batch())) {
-                return LegacyBatch.upgraded(cursor.batch());
+                return Optional.of(LegacyBatch.upgraded(cursor.batch()));
             }
         } catch (MalformedMessage malformed) {
             throw new IOException(problem + ": " + malformed.getMessage(), malformed);
