@@ -37,7 +37,7 @@ public final class Compare implements Callable<Integer> {
 
     @Option(
             names = "--manual",
-            description = "the cases of docs/performance.md: about 50 minutes, or over an hour with --former")
+            description = "the cases of docs/performance.md: about an hour, or 100 minutes with --former")
     private boolean manual;
 
     @Option(
