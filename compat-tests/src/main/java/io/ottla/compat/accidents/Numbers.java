@@ -38,6 +38,7 @@ final class Numbers implements AutoCloseable {
     private final Patience patience;
     private final Producer<Long, byte[]> hasty;
     private final Set<Long> acknowledged = new HashSet<>();
+    private final long[] acknowledgedEnds = new long[PARTITIONS.size()];
     private long next;
 
     Numbers(String bootstrap, Patience patience) {
@@ -113,7 +114,8 @@ final class Numbers implements AutoCloseable {
         boolean areAllTaken = true;
         for (Map.Entry<Long, Future<RecordMetadata>> one : sent.entrySet()) {
             try {
-                one.getValue().get();
+                RecordMetadata place = one.getValue().get();
+                acknowledgedEnds[place.partition()] = Math.max(acknowledgedEnds[place.partition()], place.offset() + 1);
                 acknowledged.add(one.getKey());
             } catch (ExecutionException refused) {
                 areAllTaken = false;
@@ -131,11 +133,16 @@ final class Numbers implements AutoCloseable {
             consumer.assign(PARTITIONS);
             Optional<Duration> time = patience.time(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> missing.remove(record.key()));
-                return PARTITIONS.stream()
-                        .allMatch(partition -> consumer.currentLag(partition).orElse(1) == 0);
+                return PARTITIONS.stream().allMatch(partition -> isAtEnd(consumer, partition));
             });
             return new Outcome(time, missing.size());
         }
+    }
+
+    /** A lag of 0 is not enough: a leader that has yet to learn of its successor names an earlier end. */
+    private boolean isAtEnd(Consumer<Long, byte[]> consumer, TopicPartition partition) {
+        return consumer.currentLag(partition).orElse(1) == 0
+                && consumer.position(partition) >= acknowledgedEnds[partition.partition()];
     }
 
     @Override
