@@ -187,7 +187,7 @@ def steps() -> list[Step]:
     listed = [
         matrix(suite, "clients"),
         matrix(suite, "applications"),
-        soak(15, places=1),
+        soak(15, places=PLACES),
         *tests(suite),
         *on_kafka(suite),
         *on_laptops(suite),
