@@ -59,7 +59,7 @@ class EndlessStateTest {
                 assertThat(keptBytes).as("the true size of the state").isBetween(BUDGET_BYTES / 8, BUDGET_BYTES);
                 neighbours.work();
             }
-            assertThat(Files.readString(target.logFile()))
+            assertThat(budgetLines(target))
                     .containsSubsequence(
                             "WARN", "will soon refuse", "ERROR", "no memory left", "ottla.state.max.bytes");
 
@@ -111,6 +111,13 @@ class EndlessStateTest {
                         .containsOnlyKeys(Errors.NONE);
             }
         }
+    }
+
+    /** AssertJ's search takes quadratic time, and the whole log has an audit line for each new group. */
+    private static String budgetLines(Target target) throws IOException {
+        return Files.readAllLines(target.logFile()).stream()
+                .filter(line -> line.contains("StateBudget"))
+                .collect(Collectors.joining("\n"));
     }
 
     private static Set<String> groupIds(Target target) {
