@@ -59,7 +59,7 @@ final class CellExtension implements InvocationInterceptor, ParameterResolver {
                 SUITE, cell.client(), version, context.getDisplayName(), cell.target(), () -> proceed(invocation));
     }
 
-    static boolean isTried(Cell cell, String feature) {
+    private static boolean isTried(Cell cell, String feature) {
         List<String> chosen = List.of(cell.inShortRun());
         return Tier.current() == Tier.LONG || chosen.isEmpty() || chosen.contains(feature);
     }

@@ -8,17 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Compose files for Kafka's, Confluent's and Bitnami's images work when only the image is replaced by Ottla's. The
  * Compose file in {@code docs/containers.md} works, too. The clients run on this machine, and use the published port.
+ *
+ * <p>The files run one after another. Debian's Podman restarts its DNS server for all networks whenever a container
+ * starts or stops, and a lookup in another project would fail at that moment.
  */
 @Cell(
         client = "Compose files",
@@ -35,9 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ComposeFilesTest {
     private static final int RECORDS = 20;
 
-    /** The number of projects that run at a time. More would only wait for the same few processors. */
-    private static final int PROJECTS_AT_A_TIME = 3;
-
     private static final String CREATED_BY_COMPOSE = "made-by-compose";
 
     /** Matches a volume for the broker's data. The images have their data in different folders. */
@@ -46,12 +41,7 @@ class ComposeFilesTest {
     private static final Duration TOPIC_CREATED_WITHIN = Duration.ofSeconds(120);
 
     @TempDir
-    private static Path folder;
-
-    private static final ExecutorService EXECUTOR = Executors.newFixedThreadPool(PROJECTS_AT_A_TIME);
-
-    /** The run of each Compose file. The first test starts all of them, and each test waits for its own. */
-    private static final Map<String, Future<?>> RUNS = new LinkedHashMap<>();
+    private Path folder;
 
     static List<String> files() throws IOException {
         try (Stream<Path> files = Files.list(ComposeProject.FILES)) {
@@ -63,31 +53,9 @@ class ComposeFilesTest {
         }
     }
 
-    @AfterAll
-    static void endRuns() {
-        EXECUTOR.shutdownNow();
-    }
-
     @ParameterizedTest(name = "{0}", quoteTextArguments = false)
     @MethodSource("files")
     void aClientOutsideTheContainerUsesGroupsAndTransactions(String file, Engine engine) throws Exception {
-        if (RUNS.isEmpty()) {
-            Cell cell = ComposeFilesTest.class.getAnnotation(Cell.class);
-            files().stream()
-                    .filter(each -> CellExtension.isTried(cell, each))
-                    .forEach(each -> RUNS.put(each, EXECUTOR.submit(() -> {
-                        run(engine, each);
-                        return each;
-                    })));
-        }
-        try {
-            RUNS.get(file).get();
-        } catch (ExecutionException e) {
-            throw new AssertionError(file + ": " + e.getCause().getMessage(), e.getCause());
-        }
-    }
-
-    private static void run(Engine engine, String file) throws IOException, ExecutionException, InterruptedException {
         String text = Files.readString(ComposeProject.FILES.resolve(file + ".yaml"));
         try (ComposeProject project = new ComposeProject(engine, file, Files.createDirectory(folder.resolve(file)))) {
             project.up();
