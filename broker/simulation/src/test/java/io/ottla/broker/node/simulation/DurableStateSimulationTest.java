@@ -120,6 +120,7 @@ class DurableStateSimulationTest {
                     return queue.finishedRecords() >= wanted;
                 });
                 cutPowerAndStart(cluster);
+                queue.joinAgain();
             }
             new Healing(cluster).run();
             queue.drainAndCheck();

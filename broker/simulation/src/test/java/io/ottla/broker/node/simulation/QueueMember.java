@@ -31,6 +31,10 @@ final class QueueMember extends SimulatedClient {
         return isAssigned;
     }
 
+    void joinAgain() {
+        isAssigned = false;
+    }
+
     Map<Integer, Long> startOffsets() {
         return startOffsets;
     }

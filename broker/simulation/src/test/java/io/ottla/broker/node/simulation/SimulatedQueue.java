@@ -89,6 +89,11 @@ final class SimulatedQueue {
         }
     }
 
+    /** Sends heartbeats again, as a real member does all the time. Only they make the group replace a lost state. */
+    void joinAgain() {
+        member.joinAgain();
+    }
+
     /** The number of records whose last acknowledgement a broker has confirmed. */
     int finishedRecords() {
         return history.finishedRecords();
