@@ -173,6 +173,12 @@ class LibraryAgreementTest {
         return bytes.toByteArray();
     }
 
+    /** Many bit patterns mean NaN, but all are printed alike. So only Java's own is returned. */
+    private static float anyFloat(Random random) {
+        float number = Float.intBitsToFloat(random.nextInt());
+        return Float.isNaN(number) ? Float.NaN : number;
+    }
+
     private static Object value(Schema type, Random random, int level) {
         IntStream items = IntStream.range(0, random.nextInt(level < 6 ? 4 : 1));
         return switch (type.getType()) {
@@ -180,7 +186,7 @@ class LibraryAgreementTest {
             case BOOLEAN -> random.nextBoolean();
             case INT -> random.nextInt() >> random.nextInt(Integer.SIZE);
             case LONG -> random.nextLong() >> random.nextInt(Long.SIZE);
-            case FLOAT -> Float.intBitsToFloat(random.nextInt());
+            case FLOAT -> anyFloat(random);
             case DOUBLE -> random.nextGaussian();
             case BYTES -> ByteBuffer.allocate(random.nextInt(9));
             case STRING -> "a text, ".repeat(random.nextInt(3)) + "\u00e9\"".repeat(random.nextInt(2) * 200);
