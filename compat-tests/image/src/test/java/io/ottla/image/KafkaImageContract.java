@@ -9,6 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -27,7 +28,7 @@ abstract class KafkaImageContract<C extends GenericContainer<C>> {
     @DisplayName("produce and consume")
     void aJavaClientWritesAndReads() throws ExecutionException, InterruptedException {
         try (C container = container()) {
-            container.start();
+            start(container);
             String address = bootstrapServers(container);
             for (String compression : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
                 Clients.produce(address, "topic-" + compression, compression, RECORDS);
@@ -40,7 +41,7 @@ abstract class KafkaImageContract<C extends GenericContainer<C>> {
     @DisplayName("restart on the same data")
     void aRestartKeepsTheRecords() throws ExecutionException, InterruptedException {
         try (C container = container()) {
-            container.start();
+            start(container);
             Clients.produce(bootstrapServers(container), "kept", "lz4", RECORDS);
             // The stop method of Testcontainers would remove the container and its data.
             container
@@ -59,8 +60,8 @@ abstract class KafkaImageContract<C extends GenericContainer<C>> {
             container
                     .withEnv("KAFKA_NUM_PARTITIONS", "3")
                     .withEnv("KAFKA_LOG_DIRS", "/var/lib/kafka/data")
-                    .withEnv("CLUSTER_ID", "pS0oBHI4QXGr2Za8C8Lb9A")
-                    .start();
+                    .withEnv("CLUSTER_ID", "pS0oBHI4QXGr2Za8C8Lb9A");
+            start(container);
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers(container)))) {
                 assertThat(admin.describeCluster().clusterId().get()).isEqualTo("pS0oBHI4QXGr2Za8C8Lb9A");
                 assertThat(admin.describeLogDirs(List.of(1))
@@ -77,6 +78,19 @@ abstract class KafkaImageContract<C extends GenericContainer<C>> {
                                 .value())
                         .isEqualTo("3");
             }
+        }
+    }
+
+    /**
+     * With any image, Testcontainers may run its start script while it is still copying it (testcontainers-java#11682).
+     * The shell then exits with 126, before the broker has run. Only that failure gets a second attempt.
+     */
+    private void start(C container) {
+        try {
+            container.start();
+        } catch (ContainerLaunchException e) {
+            assertThat(e).hasStackTraceContaining("exited with code 126");
+            container.start();
         }
     }
 }
