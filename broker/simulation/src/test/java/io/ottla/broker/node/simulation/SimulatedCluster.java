@@ -22,6 +22,7 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterChecks checks = new ClusterChecks(this);
     private final ClusterClients clients = new ClusterClients(this);
     private final Operator operator = new Operator(this);
+    private final Excuses excuses = new Excuses(this);
 
     /** Holds the store of tiered storage, for all nodes. */
     final SimulatedDisk bucketDisk = new SimulatedDisk(0);
@@ -125,6 +126,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     ClusterChecks checks() {
         return checks;
+    }
+
+    Excuses excuses() {
+        return excuses;
     }
 
     ClusterClients clients() {
