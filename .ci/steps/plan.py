@@ -14,7 +14,7 @@ from runner import main
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
-FORMER_RELEASE = "5d544def7"
+FORMER_RELEASE = "8dbaf6a68"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
 # compat-tests/run has the tests of these modules.
