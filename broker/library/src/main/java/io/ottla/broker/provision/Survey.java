@@ -13,6 +13,7 @@ import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
+import io.ottla.broker.provision.plan.Leftovers;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Acl;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Reads a cluster's state in few requests. It leaves out the parts that nothing declares, which need further rights. */
 public final class Survey {
@@ -59,6 +61,29 @@ public final class Survey {
         return StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
                 .map(risks::asHarms)
                 .orElseGet(risks::asNotes);
+    }
+
+    /** @param unread gets a note for each part that the cluster does not tell, since a plan needs no right to it */
+    public Leftovers leftovers(Declared declared, Consumer<String> unread) throws IOException {
+        if (declared.users().isEmpty()) {
+            return new Leftovers(declared, new Found(Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Map.of()));
+        }
+        return new Leftovers(
+                declared,
+                new Found(
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        ifTold(Acls.all(brokers), List.of(), "ACLs", unread),
+                        ifTold(Quotas.all(brokers), Map.of(), "quotas", unread),
+                        ifTold(ScramCredentials.all(brokers), Map.of(), "passwords", unread)));
+    }
+
+    private static <T> T ifTold(Reply<? extends T> reply, T otherwise, String what, Consumer<String> unread) {
+        if (!reply.isOk() && reply.error() != ErrorCode.SECURITY_DISABLED) {
+            unread.accept("did not look for the " + what + " of former logins: " + reply.reason());
+        }
+        return reply.isOk() ? reply.value() : otherwise;
     }
 
     private Found toMatch(Declared declared) throws IOException {

@@ -5,6 +5,7 @@ import static io.ottla.broker.provision.Resources.read;
 import static io.ottla.broker.provision.Resources.secret;
 import static io.ottla.broker.provision.Resources.topic;
 import static io.ottla.broker.provision.Resources.user;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -153,6 +155,10 @@ class ResourceFilesTest {
                 List.of(user("b", SCRAM), "there is no Secret logins"),
                 List.of(user("b", SCRAM.replace("logins", "..")), "cannot begin with"),
                 List.of(user("b", SCRAM) + secret("''"), "is empty"),
+                List.of(
+                        secret("hush").replace("kind:", "sops: {version: 3}, kind:") + user("b", SCRAM),
+                        "encrypted by SOPS"),
+                List.of(user("b").replace("kind:", "sops: {version: 3}, kind:"), "has no field sops"),
                 List.of(secret("*hush "), "in quotes"),
                 List.of(secret("!hush "), "in quotes"),
                 List.of(secret("!hush!x "), "not YAML"),
@@ -173,5 +179,58 @@ class ResourceFilesTest {
                 .hasMessageStartingWith("f, line 2: ")
                 .hasMessageContaining(textAndReason.getLast())
                 .hasMessageNotContaining("hush");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ENC[AES256_GCM,data:hush,iv:AA==,tag:AA==,type:str]",
+                "{\"data\": \"ENC[AES256_GCM,data:hush]\"}",
+                "ENC[PKCS7,hush]",
+                "ENC(hush)",
+                "EJ[1:hush:a:b]",
+                "{cipher}hush",
+                "$ANSIBLE_VAULT;1.1;AES256\nhush\n",
+                "-----BEGIN AGE ENCRYPTED FILE-----\nhush",
+                "-----BEGIN PGP MESSAGE-----\nhush",
+                "vault:v1:hush",
+                "vault:secret/data/a#hush",
+                "ref+awssecrets://hush",
+                "op://a/b/hush",
+                "<path:secret/data/a#hush>",
+                "<hush | base64encode>",
+                "${hush}",
+                "${A:=hush}\n",
+                "$(hush)",
+                "$SHOP_PASSWORD",
+                "{{ .Values.hush }}",
+                "${{ secrets.hush }}",
+                "#{hush}#",
+                "((hush))"
+            })
+    void cipherTextsAndPlaceholdersAreNoPasswords(String text) throws IOException {
+        String plain = secret("'" + text + "'");
+        String encoded = secret(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
+        Files.writeString(Files.createDirectory(folder.resolve("logins")).resolve("shop"), text);
+
+        for (String secret :
+                List.of(plain, plain.replace("stringData", "data"), encoded.replace("stringData", "data"), "")) {
+            Path file = Files.writeString(folder.resolve("a.yaml"), user("a", SCRAM) + secret);
+            assertThatThrownBy(() -> new ResourceFiles().add(file).read(List.of(folder), skipped -> {}))
+                    .hasMessageMatching(".*the password in logins/shop is (encrypted|a placeholder).*")
+                    .hasMessageNotContaining("hush");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$ECRET", "pa${s}word", "<x7!k%Q>", "ENCORE[1]", "vault:7", "{{x"})
+    void aPasswordMayHaveTheSignsOfAPlaceholder(String text) {
+        assertThat(read(user("a", SCRAM) + secret("'" + text + "'"))
+                        .users()
+                        .getFirst()
+                        .password()
+                        .orElseThrow()
+                        .text())
+                .isEqualTo(text);
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.broker.provision.format.ResourceFiles;
 import io.ottla.broker.provision.format.WrongDeclarationException;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.Leftovers;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
 import java.io.IOException;
@@ -140,11 +141,17 @@ final class ApplyProgram extends ClientCommand {
 
     private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {
         try (CommandClient client = connect(parsed)) {
-            Plan plan = new Survey(client).planToMatch(declared);
+            Survey survey = new Survey(client);
+            Plan plan = survey.planToMatch(declared);
             List<Problem> problems = new ArrayList<>(plan.errors());
+            List<String> notes = new ArrayList<>();
+            Leftovers leftovers = survey.leftovers(declared, notes::add);
+            notes.addAll(leftovers.ofDeclaredUsers());
             if (isOn(parsed, CHECK)) {
-                return new Attempt(plan, problems);
+                problems.addAll(leftovers.ofFormerLogins());
+                return new Attempt(plan.withNotes(notes), problems);
             }
+            leftovers.ofFormerLogins().forEach(login -> notes.add(login.toString()));
             problems.addAll(Steps.check(client, plan.changes()).values());
             if (!isOn(parsed, FORCE)) {
                 plan.harms()
@@ -154,7 +161,7 @@ final class ApplyProgram extends ClientCommand {
             if (problems.isEmpty() && !isOn(parsed, DRY_RUN)) {
                 problems.addAll(Steps.make(client, plan.changes(), this::noteMade));
             }
-            return new Attempt(plan, problems);
+            return new Attempt(plan.withNotes(notes), problems);
         }
     }
 

@@ -299,4 +299,34 @@ class ApplyProgramTest {
 
         assertThat(admin.ask(ScramCredentials::all).value()).containsOnlyKeys("ann");
     }
+
+    @Test
+    void aMoveToACertificateNamesWhatTheFormerLoginKeeps() {
+        String moved = user("shop", "authentication: {type: tls}", mayWrite("name: orders"));
+        String kept = "the user shop still has a password for SCRAM-SHA-512, ACLs, quotas";
+        admin.applyWith(0, SHOP);
+
+        assertThat(admin.applyWith(0, moved)).contains(kept);
+        assertThat(admin.applyWith(1, moved, "--check")).contains(kept);
+        assertThat(admin.applyWith(0, moved + SHOP, "--check")).doesNotContain("still has");
+    }
+
+    @Test
+    void aMoveToAPasswordNamesWhatTheCertificateKeeps() {
+        String tls = "authentication: {type: tls-external}";
+        admin.applyWith(0, user("shop", tls, mayWrite("name: orders")));
+
+        assertThat(admin.applyWith(0, SHOP)).contains("the user CN=shop still has ACLs");
+        admin.applyWith(1, SHOP, "--check");
+        admin.applyWith(0, user("shop", tls, "authorization: {acls: []}"));
+        admin.applyWith(0, SHOP, "--check");
+    }
+
+    @Test
+    void thePartsThatAUserNoLongerDeclaresAreNamed() {
+        admin.applyWith(0, SHOP);
+
+        assertThat(admin.applyWith(0, user("shop"), "--check"))
+                .contains("the user shop keeps what the files leave out: a password for SCRAM-SHA-512, ACLs, quotas");
+    }
 }

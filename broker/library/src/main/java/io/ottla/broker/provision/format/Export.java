@@ -143,8 +143,8 @@ public final class Export {
 
     /** Names no login by SCRAM, since another cluster would refuse such a user without a password. */
     private void writeUser(String name, List<Acl> acls, Map<String, Double> quotas) {
-        if (name.startsWith(UserFormat.COMMON_NAME) && !name.equals(UserFormat.COMMON_NAME)) {
-            begin(Kind.USER, name.substring(UserFormat.COMMON_NAME.length()));
+        if (name.startsWith(Declared.User.COMMON_NAME) && !name.equals(Declared.User.COMMON_NAME)) {
+            begin(Kind.USER, name.substring(Declared.User.COMMON_NAME.length()));
             lines.addAll(List.of("  authentication:", "    type: tls-external"));
         } else {
             begin(Kind.USER, name);

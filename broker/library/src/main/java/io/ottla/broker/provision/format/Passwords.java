@@ -43,15 +43,16 @@ final class Passwords {
         Field reference = source.get("secretKeyRef").only("name", "key", "optional");
         String name = fileName(reference.get("name"));
         String key = fileName(reference.get("key"));
+        String subject = "the password in " + name + "/" + key;
         String text = Optional.ofNullable(secrets.get(name))
-                .flatMap(secret -> inSecret(secret, key))
+                .flatMap(secret -> inSecret(secret, key, subject))
                 .or(() -> inFile(name, key))
                 .orElseThrow(() -> reference.wrong("there is no Secret " + name + " with the key " + key
                         + ", and no file " + name + "/" + key + " in a folder of secrets"));
         if (text.isEmpty() || text.indexOf(FileText.UNDECODABLE) >= 0) {
-            throw reference.wrong(
-                    "the password in " + name + "/" + key + " is " + (text.isEmpty() ? "empty" : "not text in UTF-8"));
+            throw reference.wrong(subject + " is " + (text.isEmpty() ? "empty" : "not text in UTF-8"));
         }
+        StandIns.refuseText(text, subject, reference);
         return text;
     }
 
@@ -63,14 +64,16 @@ final class Passwords {
         return field.text();
     }
 
-    private static Optional<String> inSecret(Field secret, String key) {
+    private static Optional<String> inSecret(Field secret, String key, String subject) {
+        StandIns.refuseEncrypted(secret);
         return secret.find("stringData")
                 .flatMap(texts -> texts.find(key))
                 .map(Field::text)
-                .or(() -> secret.find("data").flatMap(data -> data.find(key)).map(Passwords::decoded));
+                .or(() -> secret.find("data").flatMap(data -> data.find(key)).map(field -> decoded(field, subject)));
     }
 
-    private static String decoded(Field field) {
+    private static String decoded(Field field, String subject) {
+        StandIns.refuseText(field.text(), subject, field);
         try {
             return new String(Base64.getDecoder().decode(field.text().replaceAll("\\s", "")), UTF_8);
         } catch (IllegalArgumentException e) {

@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 
 /** Reads a {@code KafkaUser}, and knows which ACLs and quotas it can hold. */
 final class UserFormat {
-    /** Precedes the name of a user with a certificate. */
-    static final String COMMON_NAME = "CN=";
-
     /** The field of each quota, by its key in the protocol. */
     static final Map<String, String> QUOTA_FIELDS = Map.of(
             ClientQuotaKey.PRODUCER_BYTE_RATE.text(), "producerByteRate",
@@ -53,7 +50,7 @@ final class UserFormat {
         Field spec = resource.get("spec").only("authentication", "authorization", "quotas", "template");
         Optional<Field> login = spec.find("authentication");
         boolean usesScram = login.isPresent() && isScram(login.get());
-        String name = (login.isPresent() && !usesScram ? COMMON_NAME : "")
+        String name = (login.isPresent() && !usesScram ? Declared.User.COMMON_NAME : "")
                 + ResourceReader.nameOf(resource).name();
         return new Declared.User(
                 resource.place(),

@@ -46,8 +46,16 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
             Optional<Map<String, Double>> quotas) {
         public static final String PRINCIPAL_TYPE = "User:";
 
+        /** Precedes the name of a user with a certificate. */
+        public static final String COMMON_NAME = "CN=";
+
         /** The only one that the format has. */
         public static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
+
+        /** The name that the same resource has with the other kind of login. */
+        String otherName() {
+            return name.startsWith(COMMON_NAME) ? name.substring(COMMON_NAME.length()) : COMMON_NAME + name;
+        }
     }
 
     public record Group(String place, String name, Optional<Map<String, String>> config) {}

@@ -1,6 +1,7 @@
 package io.ottla.broker.provision.plan;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The way from a cluster's state to the declared one.
@@ -19,6 +20,14 @@ public record Plan(List<Change> changes, List<Problem> errors, List<Problem> har
     /** Only adds what is missing. It leaves existing topics as they are, and so has no harms. */
     public static Plan toAdd(Declared declared, Found found) {
         return new Planner(found, Planner.Reach.ADD).plan(declared);
+    }
+
+    public Plan withNotes(List<String> more) {
+        return new Plan(
+                changes,
+                errors,
+                harms,
+                Stream.concat(notes.stream(), more.stream()).toList());
     }
 
     /** The topics, ACLs, keys and passwords that a plan of {@link #toAdd} finds missing. */
