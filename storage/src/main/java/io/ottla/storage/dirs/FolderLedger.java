@@ -100,6 +100,7 @@ public record FolderLedger(Uuid previousRun, Uuid run, boolean isClosed, Map<Key
      * @throws StorageFailure when the disk refuses
      */
     public void write(Disk disk, LogDir dir) {
+        dir.checkPresent();
         write(disk, dir.path());
     }
 

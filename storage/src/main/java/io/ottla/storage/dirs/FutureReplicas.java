@@ -60,6 +60,7 @@ public final class FutureReplicas {
             FutureFolder future, Uuid topicId, LogConfig config, ProducerSettings producerSettings, long nowMs) {
         TopicPartition partition = future.partition();
         LogDir dir = future.dir();
+        dir.checkPresent();
         dirs.forgetEarlierLog(partition, dir);
         try {
             disk.createFolders(future.folder());

@@ -9,6 +9,7 @@ import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,47 @@ public final class LogDir {
      */
     public OptionalLong cleanShutdownBrokerEpoch() {
         return marker.map(CleanShutdownMarker::brokerEpoch).orElse(OptionalLong.empty());
+    }
+
+    /**
+     * The failure of a folder that was removed or unmounted, or that another one has replaced. Its open files would go on
+     * working, and new ones would land below the mount point. Empty if the folder is there, or the disk does not tell.
+     */
+    public Optional<StorageFailure> absence() {
+        try {
+            if (!isGone()) {
+                return Optional.empty();
+            }
+        } catch (IOException unknown) {
+            LOG.debug("Could not check that {} is still there", path, unknown);
+            return Optional.empty();
+        }
+        return Optional.of(new StorageFailure(
+                path,
+                "using it",
+                new NoSuchFileException(path.toString(), null, "it was removed, moved or unmounted")));
+    }
+
+    private boolean isGone() throws IOException {
+        Optional<ByteBuffer> content = AtomicFile.read(disk, path.resolve(MetaProperties.FILE_NAME));
+        if (content.isPresent()) {
+            return !MetaProperties.decode(content.get())
+                    .directoryId()
+                    .orElse(id)
+                    .equals(id);
+        }
+        // The loss of that file alone does a running broker no harm.
+        return !disk.exists(path)
+                || disk.list(path).stream()
+                        .allMatch(name -> PartitionFolder.parse(name).isEmpty());
+    }
+
+    /** Throws the {@link #absence}. Call this before a name is created in the folder. */
+    void checkPresent() {
+        Optional<StorageFailure> absence = absence();
+        if (absence.isPresent()) {
+            throw absence.get();
+        }
     }
 
     /** The space of the folder's volume. */

@@ -230,6 +230,7 @@ public final class LogDirs implements AutoCloseable {
         if (!placement.isOutdated(checkpoint, dir)) {
             return;
         }
+        dir.checkPresent();
         dir.write(checkpoint, placement.contentOf(checkpoint, dir));
         placement.noteWritten(checkpoint, dir);
     }
@@ -295,6 +296,7 @@ public final class LogDirs implements AutoCloseable {
             throw new IllegalStateException("the log of " + partition + " exists already, in " + dir);
         });
         LogDir dir = choice.dirOfNew(partition);
+        dir.checkPresent();
         forgetEarlierLog(partition, dir);
         RecoveryRequest request =
                 RecoveryRequest.ofNew(partition, folderOf(dir, partition), config, producerSettings, nowMs);
@@ -398,7 +400,7 @@ public final class LogDirs implements AutoCloseable {
             try {
                 // Closing a log does not make its folder durable. This call does it for all logs.
                 disk.forceDirectory(dir.path());
-                if (disorderly.contains(dir)) {
+                if (disorderly.contains(dir) || dir.absence().isPresent()) {
                     LOG.warn(
                             "{} is not marked as cleanly stopped: some of its logs could not be opened or closed", dir);
                 } else if (journals.delete(dir)) {

@@ -74,6 +74,11 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     }
 
     @Override
+    public void metadataDirGone(StorageFailure failure) {
+        node.fail(new BrokerStartException("the metadata log is gone: " + failure.getMessage(), failure));
+    }
+
+    @Override
     public void noneLeft(StorageFailure last) {
         node.fail(new BrokerStartException("no usable data folder is left: " + last.getMessage(), last));
     }

@@ -248,7 +248,7 @@ public final class NodeStart {
                     member::isFenced,
                     () -> node.clockMs().getAsLong() - member.heardMs(),
                     settings.controller().brokerSessionTimeoutMs());
-            asked.unless(broker.get().stalls()::trouble);
+            asked.unless(broker.get().stalls()::outage);
         } else {
             asked.votes(() -> controller.quorum().leaderId().isPresent());
         }

@@ -15,6 +15,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.Ids;
@@ -26,6 +27,7 @@ import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -61,7 +63,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         dirs.journals()
                 .allow(
                         node.settings().journalBytesMax(),
-                        dir -> task -> threads.writers(dir).submit(task, failure -> {}));
+                        dir -> task -> threads.journalWriters(dir).submit(task, failure -> {}));
         LogEnvironments environments = new LogEnvironments(
                 dirs,
                 node.random(),
@@ -113,6 +115,15 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 new ArrayList<>(Signs.ofDefaults(service().views().current().defaults()));
         service().nameClashes().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.NAME_CLASH, name)));
         service().withReversedFiles().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.RECORDS_REVERSED, name)));
+        for (Shard shard : service().partitions().shards()) {
+            service()
+                    .partitions()
+                    .tableOf(shard)
+                    .failures()
+                    .offlineAlone()
+                    .forEach((name, reason) ->
+                            signs.add(new Sign(Sign.Type.REPLICA_OFFLINE, Optional.of(name), 1, reason)));
+        }
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

@@ -3,12 +3,16 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.HungDisks;
 import io.ottla.broker.control.membership.StallWatch;
+import io.ottla.broker.control.membership.StallWatch.Kind;
 import io.ottla.broker.control.membership.StallWatch.Work;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.shard.Lazy;
@@ -17,21 +21,18 @@ import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Decision;
+import io.ottla.wire.message.DescribeClusterResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The watch for disks that hang, and the work that they may hold up. */
-final class StallWiring implements BrokerPart {
-    /** The patience for work that producers wait for. */
-    private static final long RECORDS_MS = 5_000;
-
-    /** The metadata log is synced all the time, which a busy disk delays. Clients notice only if leaders change. */
-    private static final long METADATA_MS = 10_000;
-
-    /** The keeper opens logs, and stores their truncations. It also has long tasks, such as creating many logs. */
-    private static final long KEEPER_MS = 30_000;
+final class StallWiring implements BrokerPart, HungDisks.Broker {
 
     private final Node node;
     private final NetworkWiring network;
@@ -82,21 +83,48 @@ final class StallWiring implements BrokerPart {
     public void afterJoin() {
         if (isNeeded(node.settings())) {
             StallWatch watch = new StallWatch(node.machine()::pendingDiskCalls, watchedWork());
-            disks = Optional.of(new HungDisks(watch, membership.member(), this::checked, node.metrics()));
+            disks = Optional.of(new HungDisks(watch, membership.member(), this, node.metrics()));
             membership.owner().sendEvenIfFull(disks.get()::check);
         }
     }
 
-    private void checked(Optional<String> refusal) {
-        network.refuseRequests(refusal);
-        trouble().ifPresent(hang -> others.ifPresent(brokers -> tell(brokers, hang)));
+    @Override
+    public ClusterView view() {
+        return partitions.service().views().current();
     }
 
-    private void tell(OtherBrokers brokers, String hang) {
-        brokers.images().get().nodes().brokers().keySet().stream()
-                .filter(id -> id != node.id())
-                .flatMap(id -> brokers.addressOf(id).stream())
-                .forEach(address -> toOthers.get().call(address, HangNotices.call(node.id(), hang), outcome -> {}));
+    @Override
+    public void tellOthers(String hang) {
+        for (int id : view().image().nodes().brokers().keySet()) {
+            others.filter(any -> id != node.id())
+                    .flatMap(brokers -> brokers.addressOf(id))
+                    .ifPresent(address -> toOthers.get()
+                            .call(address, HangNotices.call(node.id(), hang), outcome -> answered(id, outcome)));
+        }
+    }
+
+    /** The answer lists the brokers that are not fenced. */
+    private void answered(int id, Outcome<DescribeClusterResponse> outcome) {
+        if (outcome instanceof Outcome.Answered<DescribeClusterResponse> answer) {
+            Set<Integer> active = new HashSet<>();
+            answer.response().brokers().forEach(broker -> active.add(broker.brokerId()));
+            membership.owner().sendEvenIfFull(turn -> disks.orElseThrow().heard(id, active, turn));
+        }
+    }
+
+    @Override
+    public Set<Integer> hungOthers() {
+        return notices.signs().stream().map(sign -> (int) sign.amount()).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void refuseRequests(Optional<String> reason) {
+        network.refuseRequests(reason);
+    }
+
+    @Override
+    public void leaveFoldersOf(List<Path> files) {
+        SlowDisks.leaveHungFolders(partitions.service().partitions(), files);
     }
 
     @Override
@@ -110,18 +138,21 @@ final class StallWiring implements BrokerPart {
         return disks.flatMap(HungDisks::trouble);
     }
 
+    /** The {@link #trouble}, if it keeps the broker from serving. */
+    Optional<String> outage() {
+        return disks.flatMap(HungDisks::outage);
+    }
+
     private List<Work> watchedWork() {
         List<Work> watched = new ArrayList<>();
         Partitions all = partitions.service().partitions();
         for (Shard shard : all.shards()) {
             PartitionTable table = all.tableOf(shard);
-            watched.add(new Work(
-                    "writes to partitions",
-                    RECORDS_MS,
-                    task -> shard.sendEvenIfFull(turn -> table.afterAwaitedFlushes(task))));
+            watched.add(new Work(Kind.SHARD, task -> shard.sendEvenIfFull(turn -> task.run())));
+            watched.add(new Work(Kind.RECORDS, task -> shard.sendEvenIfFull(turn -> table.afterAwaitedFlushes(task))));
         }
-        watched.add(new Work("the metadata log", METADATA_MS, this::afterTurnOfController));
-        watched.add(new Work("changes of partitions", KEEPER_MS, partitions.keeper()));
+        watched.add(new Work(Kind.METADATA, this::afterTurnOfController));
+        watched.add(new Work(Kind.FOLDERS, partitions.keeper()));
         return watched;
     }
 

@@ -56,6 +56,7 @@ public final class FlushTask {
     private Journal journal;
     private boolean lacksMark;
     private boolean done;
+    private boolean hasMissedFile;
     private ShortageException postponed;
 
     FlushTask(Disk disk, Names names, List<PinnedFile> files, long upToOffset, long generation) {
@@ -129,7 +130,7 @@ public final class FlushTask {
             }
             done = postponed == null;
         } catch (NoSuchFileException deletedMeanwhile) {
-            done = false;
+            hasMissedFile = true;
         } catch (ShortageException shortage) {
             postponed = shortage;
         } catch (IOException refused) {
@@ -191,6 +192,11 @@ public final class FlushTask {
     /** True if the flush is incomplete because of a shortage and has to be repeated later. */
     public boolean isPostponed() {
         return postponed != null;
+    }
+
+    /** True if the flush is incomplete because a file or the folder of the log was gone. */
+    public boolean hasMissedFile() {
+        return hasMissedFile;
     }
 
     /** The shortage; null when there was none. */

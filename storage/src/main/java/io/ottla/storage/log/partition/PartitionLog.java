@@ -35,6 +35,7 @@ import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -108,6 +109,11 @@ public final class PartitionLog {
         if (!config.tier().isEnabled()) {
             truncation.startAt(log.localStartOffset());
         }
+    }
+
+    /** The file that gets the next records. */
+    public Path activeFile() {
+        return folder().resolve(SegmentFileName.of(log.segments.active().baseOffset(), SegmentFileName.Kind.LOG));
     }
 
     public int segmentCount() {

@@ -11,7 +11,6 @@ import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
-import io.ottla.controller.image.NodesImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.EnumSet;
@@ -262,22 +261,9 @@ public final class Membership {
         return isWithdrawn || !ready.isDone();
     }
 
-    Withdrawal.Standing standing(long nowMs) {
-        if (nowMs - heardMs > (long) intervalMs + ANSWER_MS) {
-            return Withdrawal.Standing.UNKNOWN;
-        }
-        return fenced ? Withdrawal.Standing.FENCED : Withdrawal.Standing.ACTIVE;
-    }
-
-    Withdrawal.Others others() {
-        NodesImage nodes = metadata.image().nodes();
-        int self = introduction.brokerId();
-        if (!nodes.hasActiveBesides(self)) {
-            return Withdrawal.Others.NONE;
-        }
-        boolean areAllActive =
-                nodes.allBrokers().stream().allMatch(other -> other.id() == self || nodes.isActive(other.id()));
-        return areAllActive ? Withdrawal.Others.ALL : Withdrawal.Others.SOME;
+    /** False while no controller answers. */
+    boolean isHeard(long nowMs) {
+        return nowMs - heardMs <= (long) intervalMs + ANSWER_MS;
     }
 
     private void beatNow() {

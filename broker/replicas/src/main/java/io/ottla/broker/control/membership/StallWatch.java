@@ -2,10 +2,13 @@ package io.ottla.broker.control.membership;
 
 import io.ottla.storage.disk.DiskCall;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -21,21 +24,41 @@ public final class StallWatch {
     /** The calls of the last check, with the times at which they were first seen. */
     private Map<DiskCall, Long> seenMs = Map.of();
 
-    /**
-     * Work that a disk can hold up.
-     *
-     * @param name completes "it holds up ..."
-     * @param patienceMs how long the work may stand still
-     * @param queue runs a task, on any thread, when the present work is done
-     */
-    public record Work(String name, long patienceMs, Executor queue) {}
+    /** The kinds of work that a disk can hold up, the most urgent first. */
+    public enum Kind {
+        /** A shard itself waits, and with it its partitions on all disks. */
+        SHARD("writes to partitions", 5_000),
+        /** Other threads wait with the writes or flushes of some partitions. */
+        RECORDS("writes to partitions", 5_000),
+        /** The metadata log is synced all the time, which a busy disk delays. Clients notice only if leaders change. */
+        METADATA("the metadata log", 10_000),
+        /** The keeper opens logs, and stores their truncations. It also has long tasks, such as creating many logs. */
+        FOLDERS("changes of partitions", 30_000);
 
-    /** A call on {@code path} has held up some work for too long. */
-    public record Stall(Path path, Work work) {
+        private final String words;
+        private final long patienceMs;
+
+        Kind(String words, long patienceMs) {
+            this.words = words;
+            this.patienceMs = patienceMs;
+        }
+    }
+
+    /** @param queue runs a task, on any thread, when the present work is done */
+    public record Work(Kind kind, Executor queue) {}
+
+    /** Calls on these files, the oldest first, have held up some work for too long. */
+    public record Stall(List<Path> files, Set<Kind> heldUp) {
+        /** True if the broker cannot hand over single replicas. That needs its shards, and its metadata. */
+        boolean isTotal() {
+            return heldUp.contains(Kind.SHARD) || (heldUp.contains(Kind.RECORDS) && heldUp.contains(Kind.METADATA));
+        }
+
         @Override
         public String toString() {
-            return "the disk of " + path + " has not answered for over " + work.patienceMs() + " ms, and holds up "
-                    + work.name();
+            Kind first = Collections.min(heldUp);
+            return "the disk of " + files.getFirst() + " has not answered for over " + first.patienceMs
+                    + " ms, and holds up " + first.words;
         }
     }
 
@@ -55,20 +78,28 @@ public final class StallWatch {
             pending.put(call, seenMs.getOrDefault(call, steadyMs));
         }
         seenMs = pending;
-        return pending.entrySet().stream()
-                .min(Map.Entry.comparingByValue())
-                .filter(oldest -> oldest.getValue() < steadyMs)
-                .flatMap(oldest -> heldUp(oldest.getKey(), steadyMs - oldest.getValue(), steadyMs));
-    }
-
-    private Optional<Stall> heldUp(DiskCall call, long callMs, long steadyMs) {
+        long callMs = pending.isEmpty() ? 0 : steadyMs - Collections.min(pending.values());
+        if (callMs == 0) {
+            return Optional.empty();
+        }
+        Set<Kind> heldUp = EnumSet.noneOf(Kind.class);
         for (Probe probe : probes) {
             probe.sendUnlessWaiting(steadyMs);
-            if (Math.min(callMs, steadyMs - probe.sentMs) >= probe.work.patienceMs()) {
-                return Optional.of(new Stall(call.path(), probe.work));
+            if (Math.min(callMs, steadyMs - probe.sentMs) >= probe.work.kind().patienceMs) {
+                heldUp.add(probe.work.kind());
             }
         }
-        return Optional.empty();
+        return heldUp.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Stall(filesSince(steadyMs - Collections.min(heldUp).patienceMs), heldUp));
+    }
+
+    private List<Path> filesSince(long latestMs) {
+        return seenMs.entrySet().stream()
+                .filter(call -> call.getValue() <= latestMs)
+                .sorted(Map.Entry.comparingByValue())
+                .map(call -> call.getKey().path())
+                .toList();
     }
 
     /** A task that waits behind some work. */

@@ -60,6 +60,9 @@ final class LeaderFetcher {
 
     private boolean listensForFlush;
 
+    /** The steady time of the last answer. */
+    private long answeredMs;
+
     LeaderFetcher(
             int leader,
             PartitionTable table,
@@ -100,7 +103,9 @@ final class LeaderFetcher {
             if (lacksRoom) {
                 one.partition().noteNoRoom();
             }
-            int pauseMs = awaitsCut || lacksRoom ? SLOW_DISK_PAUSE_MS : 1;
+            int pauseMs = awaitsCut || lacksRoom
+                    ? SLOW_DISK_PAUSE_MS
+                    : table.writes().isSlow(one.partition()) ? WRITE_PAUSE_MS : 1;
             turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
                 if (isCurrent(one)) {
                     begin(one, turn);
@@ -156,7 +161,7 @@ final class LeaderFetcher {
             }
             awaitsFlush |= isFlushedSoon(one);
         }
-        if (awaitsFlush) {
+        if (awaitsFlush && turn.steadyMs() - answeredMs < SLOW_DISK_PAUSE_MS) {
             lookForFlush(turn);
             return;
         }
@@ -212,7 +217,7 @@ final class LeaderFetcher {
                 && !table.writes().isSlow(one.partition());
     }
 
-    /** The timer serves where the wait ends without a flush, as when the disk proves slow. */
+    /** The timer ends the wait for a flush that takes long. The other partitions then go on. */
     private void lookForFlush(ShardTurn turn) {
         if (!listensForFlush) {
             listensForFlush = true;
@@ -293,6 +298,7 @@ final class LeaderFetcher {
 
     private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
         request.ended();
+        answeredMs = turn.steadyMs();
         try {
             take(outcome, turn);
         } catch (RuntimeException unforeseen) {

@@ -1,7 +1,10 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.storage.TopicPartition;
+import java.util.List;
 
 /** Tells the controller that a replica with an open log steps aside, or returns. Safe from any thread. */
 public final class AsideReports {
@@ -16,6 +19,12 @@ public final class AsideReports {
     /** Reports the replica in {@code LOST}. It stays there even if its log moves to another data folder. */
     public void stepAside(ReplicaId replica) {
         keeper.execute(() -> status.report(status.replicaDirs().stepAside(replica)));
+    }
+
+    /** Like {@link #stepAside}, but does not wait for the keeper, which may be waiting for the same disk. */
+    public void leaveSlowDisk(ReplicaId replica) {
+        status.report(List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition())));
+        stepAside(replica);
     }
 
     /** Reports the replica in its data folder, unless its log has failed meanwhile. */

@@ -46,7 +46,7 @@ final class FolderStatus {
     /** The reports of failed data folders that wait until the search and all swaps have ended. */
     private final List<Runnable> failureReports = new ArrayList<>();
     /** Tells the controller in which data folders replicas lie. */
-    private Consumer<List<Assignment>> folderReports = replicas -> {};
+    private volatile Consumer<List<Assignment>> folderReports = replicas -> {};
 
     /** @param deleting the names of the partitions that are being deleted; the caller keeps it up to date */
     FolderStatus(
@@ -96,6 +96,16 @@ final class FolderStatus {
             takeOffline(failure);
         } else {
             LOG.error("Skipped an operation that failed: {}", failure.getMessage());
+        }
+    }
+
+    /** Takes the data folders offline that were removed or unmounted. */
+    void checkPresence() {
+        for (LogDir dir : dirs.online()) {
+            dir.absence().ifPresent(this::takeOffline);
+        }
+        if (!dirs.online().isEmpty() && !dirs.online().contains(dirs.metadataDir())) {
+            dirs.metadataDir().absence().ifPresent(offlineDirs::metadataDirGone);
         }
     }
 
@@ -186,6 +196,7 @@ final class FolderStatus {
         return replicaDirs;
     }
 
+    /** Safe from any thread. */
     void report(List<Assignment> found) {
         if (!found.isEmpty()) {
             folderReports.accept(found);

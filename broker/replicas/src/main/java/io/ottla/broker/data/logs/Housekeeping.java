@@ -31,6 +31,7 @@ final class Housekeeping {
     private final Supplier<ProducerSettings> producerSettings;
     private final Checkpoints checkpoints;
     private final Consumer<PendingDeletions.Deletion> deletions;
+    private final PresenceWatch presence;
     private boolean stopped;
 
     /** Receives changed offsets for the checkpoint files. Called on the shard. */
@@ -51,7 +52,9 @@ final class Housekeeping {
             HousekeepingIntervals intervals,
             Supplier<ProducerSettings> producerSettings,
             Checkpoints checkpoints,
-            Consumer<PendingDeletions.Deletion> deletions) {
+            Consumer<PendingDeletions.Deletion> deletions,
+            PresenceWatch presence) {
+        this.presence = presence;
         this.table = table;
         this.intervals = intervals;
         this.producerSettings = producerSettings;
@@ -71,6 +74,7 @@ final class Housekeeping {
         every(DELETIONS_MS, turn, () -> takeDueDeletions(turn.nowMs()));
         every(intervals.logStartMs(), turn, () -> report(OffsetCheckpoint.LOG_START_OFFSET, turn));
         every(intervals.highWatermarkMs(), turn, () -> report(OffsetCheckpoint.HIGH_WATERMARK, turn));
+        every(PresenceWatch.ROUND_MS, turn, presence::beginRound);
     }
 
     /** Ends the tasks. Called on the shard's thread. */
@@ -143,6 +147,9 @@ final class Housekeeping {
     private void report(OffsetCheckpoint checkpoint, int max) {
         Map<TopicPartition, Long> offsets = table.dirtyCheckpoints()
                 .take(checkpoint, max, partition -> table.online(partition.name()) == partition);
+        if (checkpoint == OffsetCheckpoint.HIGH_WATERMARK) {
+            presence.noteUsed(offsets.keySet());
+        }
         checkpoints.report(checkpoint, offsets, table.dirtyCheckpoints().isEmpty(checkpoint));
     }
 

@@ -19,4 +19,9 @@ public interface OfflineDirs {
 
     /** The last data folder has failed, so the broker has nothing to serve. */
     void noneLeft(StorageFailure last);
+
+    /** The folder of the metadata log was removed or unmounted. The node would confirm changes that no disk has. */
+    default void metadataDirGone(StorageFailure failure) {
+        noneLeft(failure);
+    }
 }

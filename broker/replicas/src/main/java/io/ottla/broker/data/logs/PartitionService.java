@@ -189,7 +189,8 @@ public final class PartitionService {
                     intervals,
                     () -> store.views().current().producers(),
                     this::checkpoint,
-                    deletion -> keeper.execute(() -> logs.run(deletion)));
+                    deletion -> keeper.execute(() -> logs.run(deletion)),
+                    new PresenceWatch(partitions.tableOf(shard), logs.status(), keeper));
             housekeepings.add(housekeeping);
             var cuts = new ReversalCuts(
                     partitions.tableOf(shard),

@@ -4,8 +4,6 @@ import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.storage.compaction.IoBudget;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,10 +43,10 @@ public final class PartitionThreads implements RunningDiskThreads {
 
     private final LongSupplier clockMs;
     private final ScheduledThreadPoolExecutor keeper = scheduled(1, "ottla-keeper");
-    private final ExecutorService flushers = Executors.newFixedThreadPool(FLUSH_THREADS, named("ottla-flusher"));
-    private final ExecutorService readers = Executors.newFixedThreadPool(READ_THREADS, named("ottla-reader"));
+    private final FolderPools flushers = new FolderPools(FLUSH_THREADS, named("ottla-flusher"));
+    private final FolderPools readers = new FolderPools(READ_THREADS, named("ottla-reader"));
     private final ExecutorService closers = Executors.newFixedThreadPool(CLOSE_THREADS, named("ottla-closer"));
-    private final Map<Path, ExecutorService> writers = new ConcurrentHashMap<>();
+    private final FolderPools writers = new FolderPools(WRITE_THREADS, named("ottla-writer"));
     private final ThreadPoolExecutor cleaners;
     private final ExecutorService copiers;
     private final ScheduledThreadPoolExecutor recoverers;
@@ -116,27 +114,17 @@ public final class PartitionThreads implements RunningDiskThreads {
 
     @Override
     public DiskWork flushers() {
-        return on(flushers);
+        return flushers;
     }
 
     @Override
     public DiskWork readers() {
-        return on(readers);
+        return readers;
     }
 
     @Override
     public DiskWork writers(Path dir) {
-        return on(writers.computeIfAbsent(dir, any -> {
-            ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                    WRITE_THREADS,
-                    WRITE_THREADS,
-                    THREAD_IDLE_S,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    named("ottla-writer"));
-            threads.allowCoreThreadTimeOut(true);
-            return threads;
-        }));
+        return writers.forFolder(dir);
     }
 
     @Override
@@ -198,11 +186,9 @@ public final class PartitionThreads implements RunningDiskThreads {
 
     @Override
     public void endFlushes() throws InterruptedException {
-        for (ExecutorService threads : writers.values()) {
-            end(threads, FLUSH_PATIENCE_S);
-        }
+        end(writers, FLUSH_PATIENCE_S);
         end(flushers, FLUSH_PATIENCE_S);
-        end(readers);
+        end(readers, END_PATIENCE_S);
         end(cleaners);
         end(copiers);
     }
@@ -212,6 +198,12 @@ public final class PartitionThreads implements RunningDiskThreads {
         end(closers);
         end(recoverers);
         end(keeper);
+    }
+
+    private static void end(FolderPools pools, long patienceS) throws InterruptedException {
+        for (ExecutorService pool : pools.all()) {
+            end(pool, patienceS);
+        }
     }
 
     private static void end(ExecutorService executor) throws InterruptedException {

@@ -5,8 +5,13 @@ import java.nio.file.Path;
 
 /** Disk threads that {@link PartitionHost} ends, in the order of these methods. */
 public interface RunningDiskThreads extends DiskThreads {
-    /** Threads that write a data folder's journal, and its logs while its disk is slow. They end with the flushes. */
+    /** Threads that write a data folder's logs while its disk is slow. They end with the flushes. */
     DiskWork writers(Path dir);
+
+    /** Threads that write a data folder's journal. */
+    default DiskWork journalWriters(Path dir) {
+        return writers(dir);
+    }
 
     /** Waits for running recoveries. No new ones may be submitted. */
     void endRecoveries() throws InterruptedException;

@@ -23,12 +23,14 @@ import java.util.function.Consumer;
 public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
+    private final TimedReads timed;
     private final SkippedDamage skipped = new SkippedDamage();
     private boolean open;
 
     ColdReadGate(PartitionTable table, DiskWork readers) {
         this.table = table;
         this.readers = readers;
+        this.timed = new TimedReads(table, readers);
     }
 
     /**
@@ -122,14 +124,12 @@ public final class ColdReadGate {
             return;
         }
         ColdReads reads = partition.log().coldReads();
-        readers.submit(
-                read::run,
-                outcome -> table.shard().sendEvenIfFull(turn -> {
-                    if (isCurrent(partition, reads, read)) {
-                        ended(partition, read, turn);
-                    }
-                    then.accept(turn);
-                }));
+        timed.runAside(partition, read, turn -> {
+            if (isCurrent(partition, reads, read)) {
+                ended(partition, read, turn);
+            }
+            then.accept(turn);
+        });
     }
 
     /** False if the partition's log was closed, replaced or rewritten during the read. The result is then ignored. */
@@ -171,7 +171,7 @@ public final class ColdReadGate {
         }
 
         void begin() {
-            readers.submit(read::run, outcome -> table.shard().sendEvenIfFull(this));
+            timed.runAwaited(partition, read, this);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,6 +13,11 @@ public interface DiskWork {
      * io.ottla.storage.log.StorageFailure}.
      */
     void submit(Runnable task, Consumer<Optional<Throwable>> done);
+
+    /** The threads for the work in one data folder. A sick disk then cannot take the threads that other disks need. */
+    default DiskWork forFolder(Path dir) {
+        return this;
+    }
 
     /** Runs {@code task} on the calling thread, and passes its outcome to {@code done}. */
     static void run(Runnable task, Consumer<Optional<Throwable>> done) {

@@ -4,15 +4,23 @@ import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a {@link WritePace} for each folder to which a shard's writes are slow, and publishes it. Owned by the shard. */
+/**
+ * Keeps a {@link DiskPace} for each use of a folder that is slow for a shard, and publishes it. Tells which replicas
+ * should leave their work to others. Owned by the shard.
+ */
 final class FolderPaces {
     /** Followers outpace a leader that needs this many times as long for a write. */
     private static final int OUTPACED_FACTOR = 4;
@@ -21,79 +29,171 @@ final class FolderPaces {
     private static final Logger LOG = LoggerFactory.getLogger(FolderPaces.class);
 
     private final Shard shard;
-    private final SlowDisks disks;
-    private final Map<Path, WritePace> paces = new HashMap<>();
+    private final Map<Key, DiskPace> paces = new HashMap<>();
+    private final Set<Path> comparingSyncs = new HashSet<>();
     private final LineLimit lines = new LineLimit(more -> LOG.info("Left out {} more lines about slow disks", more));
-    private Set<Path> slowForLong = Set.of();
+
+    /** Null while the disks are not timed. */
+    private SlowDisks disks;
+
+    private BiConsumer<Partition, ShardTurn> onTooSlow = (partition, turn) -> {};
+    private List<Path> hungFiles = List.of();
+    private Set<Key> slowForLong = Set.of();
     private boolean isForgettingDue;
 
-    FolderPaces(Shard shard, SlowDisks disks) {
+    record Key(Path dir, DiskUse use) {
+        static Key of(Partition partition, DiskUse use) {
+            return new Key(dirOf(partition), use);
+        }
+    }
+
+    FolderPaces(Shard shard) {
         this.shard = shard;
-        this.disks = disks;
+    }
+
+    void reportTo(SlowDisks given) {
+        disks = given;
+    }
+
+    void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
+        onTooSlow = listener;
+    }
+
+    /** The clock that times the disks; 0 while they are not timed. The threads that do the shard's work may call it. */
+    long nowMs() {
+        return disks == null ? 0 : disks.nowMs();
     }
 
     static Path dirOf(Partition partition) {
         return partition.log().folder().getParent();
     }
 
+    /** True if the partition's new records wait for a slow disk. */
     boolean isSlow(Partition partition) {
-        return holds(partition, WritePace::isSlow);
+        return holds(partition, DiskUse.WRITE, DiskPace::isSlow)
+                || holds(partition, DiskUse.SYNC, DiskPace::isSlow)
+                || hangs(partition);
     }
 
     boolean isVerySlow(Partition partition) {
-        return holds(partition, WritePace::isVerySlow);
+        return holds(partition, DiskUse.WRITE, DiskPace::isVerySlow)
+                || holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)
+                || hangs(partition);
+    }
+
+    boolean isOutpaced(Partition partition) {
+        return isOutpaced(partition, DiskUse.WRITE) || isOutpaced(partition, DiskUse.SYNC) || hangs(partition);
     }
 
     /** Only a leader learns how fast other brokers write. Its finding holds for all replicas in the folder. */
-    boolean isOutpaced(Partition partition) {
-        return holds(partition, WritePace::isCrawling) && disks.isOutpaced(dirOf(partition));
+    private boolean isOutpaced(Partition partition, DiskUse use) {
+        return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(Key.of(partition, use));
     }
 
-    boolean hasLongCrawled(Partition partition) {
-        return holds(partition, WritePace::hasLongCrawled) && !disks.isMatched(dirOf(partition));
+    boolean isTooSlow(Partition partition) {
+        return hangs(partition) || Stream.of(DiskUse.values()).anyMatch(use -> isTooSlow(partition, use));
     }
 
-    private boolean holds(Partition partition, Predicate<WritePace> verdict) {
-        WritePace pace = paces.isEmpty() ? null : paces.get(dirOf(partition));
+    /** Where the replica can compare its disk with others, only that counts. */
+    private boolean isTooSlow(Partition partition, DiskUse use) {
+        return isOutpaced(partition, use)
+                || (!canCompare(partition, use)
+                        && holds(partition, use, DiskPace::hasLongCrawled)
+                        && !disks.isMatched(Key.of(partition, use)));
+    }
+
+    /** A follower's fetch proves a flush only if each record needs one. */
+    private static boolean canCompare(Partition partition, DiskUse use) {
+        return partition.leadership().leads()
+                && switch (use) {
+                    case WRITE -> true;
+                    case SYNC -> partition.settings().log().flushes().messages() == 1;
+                    case READ -> false;
+                };
+    }
+
+    private boolean holds(Partition partition, DiskUse use, Predicate<DiskPace> verdict) {
+        if (paces.isEmpty() || (use == DiskUse.SYNC && !partition.flushesBeforeAcks())) {
+            return false;
+        }
+        DiskPace pace = paces.get(Key.of(partition, use));
         return pace != null && verdict.test(pace);
     }
 
-    void wrote(Partition partition, long bytes, long beganMs, long endedMs, ShardTurn turn) {
+    private boolean hangs(Partition partition) {
+        return !hungFiles.isEmpty()
+                && hungFiles.stream()
+                        .anyMatch(file -> file.toAbsolutePath()
+                                .startsWith(dirOf(partition).toAbsolutePath()));
+    }
+
+    /** Notes the files whose calls hang, while the disks of other brokers work. */
+    void noteHung(List<Path> files, Collection<Partition> all, ShardTurn turn) {
+        hungFiles = files;
+        all.stream().filter(this::hangs).forEach(partition -> onTooSlow.accept(partition, turn));
+    }
+
+    /** Notes that clients of a partition wait for its disk. */
+    void waits(Partition partition, DiskUse use, ShardTurn turn) {
+        if (isTooSlow(partition, use)) {
+            onTooSlow.accept(partition, turn);
+        }
+    }
+
+    void took(Partition partition, DiskUse use, long bytes, long beganMs, long endedMs, ShardTurn turn) {
         long tookMs = endedMs - beganMs;
-        if (tookMs < WritePace.SLOW_MS && paces.isEmpty()) {
+        if ((tookMs < use.slowMs && paces.isEmpty()) || beganMs == 0) {
             return;
         }
-        Path dir = dirOf(partition);
-        WritePace pace = paces.computeIfAbsent(dir, any -> new WritePace());
+        Key key = Key.of(partition, use);
+        DiskPace pace = paces.computeIfAbsent(key, any -> new DiskPace(use));
         boolean wasSlow = pace.isSlow();
-        boolean wasSlowForLong = slowForLong.contains(dir);
         boolean wasCompared = pace.isOutpaced() || pace.isMatched();
-        pace.wrote(bytes, beganMs, endedMs);
+        pace.took(bytes, beganMs, endedMs);
         if (pace.isClear()) {
-            paces.remove(dir);
+            paces.remove(key);
         }
-        if (pace.isSlow() != wasSlow || pace.isSlowForLong(endedMs) != wasSlowForLong || wasCompared) {
+        if (pace.isSlow() != wasSlow || pace.isSlowForLong(endedMs) != slowForLong.contains(key) || wasCompared) {
             publish();
         }
         if (pace.isSlow() && !wasSlow && lines.admits(turn)) {
             LOG.info(
-                    "The disk of {} is slow: a write took {} ms. If that lasts, check the device and its load",
-                    dir,
+                    "The disk of {} is slow: {} took {} ms. If that lasts, check the device and its load",
+                    key.dir(),
+                    use.words,
                     tookMs);
         }
-        if (tookMs >= WritePace.VERY_SLOW_MS) {
-            turn.timers().at(turn.nowMs() + tookMs / OUTPACED_FACTOR, nowMs -> compare(partition, pace));
+        if (use == DiskUse.WRITE && tookMs >= use.verySlowMs) {
+            // The log then still ends with this write, unless a quick one has followed and made the comparison void.
+            turn.timers()
+                    .at(
+                            turn.nowMs() + tookMs / OUTPACED_FACTOR,
+                            nowMs -> compare(partition, partition.log().logEndOffset(), pace));
         }
         forgetLater(turn);
     }
 
-    /** The log still ends with the very slow write, unless a quick one has followed and made the comparison void. */
-    private void compare(Partition partition, WritePace pace) {
+    /** Called when a log's end has moved. Followers flush at the same time as their leader, so they are timed from now. */
+    void compareSyncs(Partition partition, ShardTurn turn) {
+        if (holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)
+                && canCompare(partition, DiskUse.SYNC)
+                && partition.replication() != null
+                && comparingSyncs.add(dirOf(partition))) {
+            Key key = Key.of(partition, DiskUse.SYNC);
+            DiskPace pace = paces.get(key);
+            long endOffset = partition.log().logEndOffset();
+            turn.timers().at(turn.nowMs() + DiskUse.SYNC.verySlowMs / 2, nowMs -> {
+                comparingSyncs.remove(key.dir());
+                compare(partition, endOffset, pace);
+            });
+        }
+    }
+
+    private void compare(Partition partition, long endOffset, DiskPace pace) {
         Leadership.Followed followed = partition.leadership().followed();
         int followers = followed == null ? 0 : followed.registration().isr().size() - 1;
         if (followers > 0) {
-            pace.compared(
-                    partition.followersWith(partition.log().logEndOffset()).size() >= followers);
+            pace.compared(partition.followersWith(endOffset).size() >= followers);
             publish();
         }
     }
@@ -112,16 +212,16 @@ final class FolderPaces {
     }
 
     private void publish() {
-        slowForLong = dirs(pace -> pace.isSlowForLong(disks.nowMs()));
+        slowForLong = keys(pace -> pace.isSlowForLong(disks.nowMs()));
         disks.found(
                 shard,
                 new SlowDisks.Finding(
-                        dirs(WritePace::isSlow), slowForLong, dirs(WritePace::isOutpaced), dirs(WritePace::isMatched)));
+                        keys(DiskPace::isSlow), slowForLong, keys(DiskPace::isOutpaced), keys(DiskPace::isMatched)));
     }
 
-    private Set<Path> dirs(Predicate<WritePace> wanted) {
+    private Set<Key> keys(Predicate<DiskPace> wanted) {
         return paces.keySet().stream()
-                .filter(dir -> wanted.test(paces.get(dir)))
+                .filter(key -> wanted.test(paces.get(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -1,10 +1,10 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.data.partition.PartitionFlushes.Flush;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
-import io.ottla.storage.log.flush.FlushTask;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,12 +17,10 @@ final class JournaledFlushes {
     private final Listener listener;
     private final Map<Journal, List<Flush>> gathered = new LinkedHashMap<>();
 
-    private record Flush(Partition partition, FlushTask task) {}
-
     /** Is called on the shard. */
     @FunctionalInterface
     interface Listener {
-        void ended(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn);
+        void ended(Flush flush, Optional<Throwable> failure, ShardTurn turn);
     }
 
     JournaledFlushes(Shard shard, Listener listener) {
@@ -30,11 +28,11 @@ final class JournaledFlushes {
         this.listener = listener;
     }
 
-    void add(Partition partition, FlushTask task, ShardTurn turn) {
+    void add(Flush flush, ShardTurn turn) {
         if (gathered.isEmpty()) {
             turn.atEndOfBurst(ended -> submit());
         }
-        gathered.computeIfAbsent(task.journal(), any -> new ArrayList<>()).add(new Flush(partition, task));
+        gathered.computeIfAbsent(flush.task.journal(), any -> new ArrayList<>()).add(flush);
     }
 
     void submit() {
@@ -44,11 +42,12 @@ final class JournaledFlushes {
 
     private void submit(Journal journal, List<Flush> flushes) {
         List<JournalEntry> entries = new ArrayList<>(flushes.size());
-        flushes.forEach(flush -> entries.add(flush.task().entry()));
+        flushes.forEach(flush -> entries.add(flush.task.entry()));
+        flushes.forEach(Flush::noteBegun);
         journal.submit(entries, failure -> {
-            flushes.forEach(flush -> flush.task().endInJournal(failure.isEmpty()));
-            shard.sendEvenIfFull(
-                    turn -> flushes.forEach(flush -> listener.ended(flush.partition(), flush.task(), failure, turn)));
+            flushes.forEach(flush -> flush.task.endInJournal(failure.isEmpty()));
+            flushes.forEach(Flush::noteEnded);
+            shard.sendEvenIfFull(turn -> flushes.forEach(flush -> listener.ended(flush, failure, turn)));
         });
     }
 }

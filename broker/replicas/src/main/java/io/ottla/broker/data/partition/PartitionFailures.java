@@ -3,17 +3,23 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
 import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +36,7 @@ public final class PartitionFailures {
     private final PartitionTable table;
     private final PartitionKnowledge knowledge;
     private final Set<Path> unclosedDirs = new HashSet<>();
+    private final Map<TopicPartition, String> offlineAlone = new ConcurrentHashMap<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
     private BiConsumer<Partition, ShardTurn> remoteListener = (partition, turn) -> {};
@@ -177,7 +184,10 @@ public final class PartitionFailures {
      * the partition goes offline, unless its log can still be used.
      */
     public void failed(Partition partition, Throwable failure, ShardTurn turn) {
-        if (failure instanceof StorageFailure refused && refused.concernsLogDir()) {
+        if (failure.getCause() instanceof NoSuchFileException
+                && isMissing(partition.log().activeFile())) {
+            checkFiles(partition, turn);
+        } else if (failure instanceof StorageFailure refused && refused.concernsLogDir()) {
             storageFailed(refused, turn);
         } else if (failure instanceof Shortage && !partition.log().hasFailed()) {
             LOG.warn("Could not complete work on {}, which stays online: {}", partition, failure.getMessage());
@@ -191,6 +201,36 @@ public final class PartitionFailures {
         }
     }
 
+    /** Takes a partition offline if its newest segment has lost its name. The next start would not find its records. */
+    public void checkFiles(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition
+                && isMissing(partition.log().activeFile())) {
+            IOException gone =
+                    new IOException(partition.log().activeFile() + " was removed, moved or unmounted while in use");
+            LOG.error("Took {} offline until the next start: {}", partition, gone.getMessage());
+            takeOfflineAlone(partition, gone, turn);
+        }
+    }
+
+    /** False if the disk does not tell. Safe from any thread. */
+    public boolean isMissing(Path file) {
+        try {
+            return !table.environment().disk().exists(file);
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** The partitions that have gone offline in a working data folder, with the reasons. Safe from any thread. */
+    public Map<TopicPartition, String> offlineAlone() {
+        return Collections.unmodifiableMap(offlineAlone);
+    }
+
+    /** Called when a replica has left this broker. */
+    void forget(TopicPartition name) {
+        offlineAlone.remove(name);
+    }
+
     /**
      * Takes one partition of a working data folder offline, and reports the failure. Another replica can then lead. A
      * broken invariant is not reported. Otherwise clients could repeat the same request at the new leader, and break
@@ -198,6 +238,7 @@ public final class PartitionFailures {
      */
     private void takeOfflineAlone(Partition partition, Throwable failure, ShardTurn turn) {
         takeOffline(partition, turn);
+        offlineAlone.put(partition.name(), String.valueOf(failure.getMessage()));
         if (!(failure instanceof BrokenInvariantException)) {
             knowledge.logFailed(partition.topicId(), partition.name().partition());
         }

@@ -3,14 +3,16 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.flush.FlushTask;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -24,6 +26,9 @@ final class PartitionFlushes {
     /** Enough to keep the disk threads busy. */
     static final int AT_A_TIME = 16;
 
+    /** A data folder may always run this many, so that the flushes of a sick disk do not hold up the others. */
+    private static final int FOR_EACH_FOLDER = 4;
+
     /** The pause before a flush is tried again after a shortage, such as a full disk. */
     private static final long PAUSE_MS = 1_000;
 
@@ -31,8 +36,10 @@ final class PartitionFlushes {
 
     private final PartitionTable table;
     private final DiskWork threads;
-    /** Partitions that may need a flush, first come, first served. */
-    private final Set<Partition> waiting = new LinkedHashSet<>();
+    private final Map<Path, Folder> folders = new LinkedHashMap<>();
+
+    /** The number of partitions that wait, in all folders. */
+    private int waiting;
 
     /**
      * Partitions in their pause after a shortage. Without this set, every append during the pause would start retries
@@ -53,6 +60,42 @@ final class PartitionFlushes {
 
     private boolean stopped;
 
+    private static final class Folder {
+        /** Partitions that may need a flush, first come, first served. */
+        private final SequencedSet<Partition> waiting = new LinkedHashSet<>();
+
+        private int running;
+    }
+
+    /** A running flush. The thread that runs it notes the times, so they leave out the wait for the shard. */
+    final class Flush {
+        final FlushTask task;
+        private final Partition partition;
+        private final Folder folder;
+        private long beganMs;
+        private long endedMs;
+
+        private Flush(Partition partition, FlushTask task) {
+            this.partition = partition;
+            this.task = task;
+            this.folder = folderOf(partition);
+        }
+
+        void noteBegun() {
+            beganMs = table.writes().nowMs();
+        }
+
+        void noteEnded() {
+            endedMs = table.writes().nowMs();
+        }
+
+        private void run() {
+            noteBegun();
+            task.run();
+            noteEnded();
+        }
+    }
+
     PartitionFlushes(PartitionTable table, DiskWork threads) {
         this.table = table;
         this.threads = threads;
@@ -66,11 +109,15 @@ final class PartitionFlushes {
         if (!pausing.isEmpty() && pausing.contains(partition)) {
             return;
         }
-        if (stopped || (hasRoom() && waiting.isEmpty())) {
+        if (stopped || (hasRoom() && waiting == 0) || folderOf(partition).running < FOR_EACH_FOLDER) {
             begin(partition, turn);
-        } else {
-            waiting.add(partition);
+        } else if (folderOf(partition).waiting.add(partition)) {
+            waiting++;
         }
+    }
+
+    private Folder folderOf(Partition partition) {
+        return folders.computeIfAbsent(FolderPaces.dirOf(partition), any -> new Folder());
     }
 
     private boolean hasRoom() {
@@ -98,7 +145,8 @@ final class PartitionFlushes {
     /** Begins no more flushes in the background, and drops those that wait. Closing the logs flushes the rest. */
     void stop() {
         stopped = true;
-        waiting.clear();
+        folders.values().forEach(folder -> folder.waiting.clear());
+        waiting = 0;
         if (journaled != null) {
             journaled.submit();
         }
@@ -129,24 +177,35 @@ final class PartitionFlushes {
             return;
         }
         running.put(task, new CompletableFuture<>());
+        Flush flush = new Flush(partition, task);
+        flush.folder.running++;
         if (task.fitsJournal()) {
             journaled = journaled == null ? new JournaledFlushes(table.shard(), this::ended) : journaled;
-            journaled.add(partition, task, turn);
+            journaled.add(flush, turn);
             inJournals++;
         } else {
-            threads.submit(
-                    task::run,
-                    outcome -> table.shard().sendEvenIfFull(later -> ended(partition, task, outcome, later)));
+            threads.forFolder(FolderPaces.dirOf(partition))
+                    .submit(flush::run, outcome -> table.shard().sendEvenIfFull(later -> ended(flush, outcome, later)));
         }
     }
 
-    private void ended(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn) {
+    private void ended(Flush flush, Optional<Throwable> failure, ShardTurn turn) {
+        Partition partition = flush.partition;
+        FlushTask task = flush.task;
+        flush.folder.running--;
         inJournals -= task.fitsJournal() ? 1 : 0;
         running.remove(task).complete(null);
         if (failure.isPresent()) {
             table.failures().failed(partition, failure.get(), turn);
         } else if (table.online(partition.name()) == partition) {
             partition.log().flushes().complete(task);
+            if (partition.flushesBeforeAcks()) {
+                table.writes().paces().took(partition, DiskUse.SYNC, 0, flush.beganMs, flush.endedMs, turn);
+                table.writes().paces().waits(partition, DiskUse.SYNC, turn);
+            }
+            if (task.hasMissedFile()) {
+                table.failures().checkFiles(partition, turn);
+            }
             if (task.isPostponed()) {
                 tryLater(partition, turn);
             } else {
@@ -154,17 +213,18 @@ final class PartitionFlushes {
                 table.touch(partition, turn);
             }
         }
-        beginWaiting(turn);
+        if (waiting > 0) {
+            List.copyOf(folders.values()).forEach(folder -> beginWaiting(folder, turn));
+        }
         for (int count = awaitingAnEnd.size(); count > 0; count--) {
             awaitingAnEnd.removeFirst().run();
         }
     }
 
-    private void beginWaiting(ShardTurn turn) {
-        while (hasRoom() && !waiting.isEmpty()) {
-            Iterator<Partition> first = waiting.iterator();
-            Partition partition = first.next();
-            first.remove();
+    private void beginWaiting(Folder folder, ShardTurn turn) {
+        while ((hasRoom() || folder.running < FOR_EACH_FOLDER) && !folder.waiting.isEmpty()) {
+            Partition partition = folder.waiting.removeFirst();
+            waiting--;
             if (table.online(partition.name()) == partition) {
                 table.failures().guarded(partition, turn, () -> begin(partition, turn));
             }

@@ -57,7 +57,7 @@ public final class PartitionTable {
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
-    private final PartitionWrites writes = new PartitionWrites(this);
+    private final PartitionWrites writes;
     private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
     private DelayedPartitions delayed;
@@ -79,6 +79,7 @@ public final class PartitionTable {
         this.shard = shard;
         this.knowledge = knowledge;
         this.disk = disk;
+        this.writes = new PartitionWrites(this);
         this.lifecycle = new TableLifecycle(this, hosted, knowledge);
         this.failures = new PartitionFailures(this, knowledge);
         this.coldReads = new ColdReadGate(this, readers);

@@ -21,47 +21,50 @@ public final class PartitionWrites {
     private final PartitionTable table;
     private final Map<BackgroundWrite, CompletableFuture<Void>> running = new HashMap<>();
     private final Map<Partition, Long> copiedBytes = new HashMap<>();
-    private BiConsumer<Partition, ShardTurn> onTooSlow = (partition, turn) -> {};
+    private final FolderPaces paces;
 
-    // Both are null while writes are not timed.
+    /** Null while writes are not timed. */
     private SlowDisks disks;
-    private FolderPaces paces;
 
     private long allCopiedBytes;
     private boolean isStopped;
 
     PartitionWrites(PartitionTable table) {
         this.table = table;
+        this.paces = new FolderPaces(table.shard());
     }
 
     void reportTo(SlowDisks given) {
         disks = given;
-        paces = new FolderPaces(table.shard(), given);
+        paces.reportTo(given);
+    }
+
+    FolderPaces paces() {
+        return paces;
     }
 
     /** Sets the listener for records that wait for a disk that is {@linkplain #isTooSlow too slow}. */
     public void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
-        onTooSlow = listener;
+        paces.onTooSlow(listener);
     }
 
     public boolean isSlow(Partition partition) {
-        return paces != null && paces.isSlow(partition);
+        return paces.isSlow(partition);
     }
 
     /** True if the last write to the partition's disk took a second or more. */
     public boolean isVerySlow(Partition partition) {
-        return paces != null && paces.isVerySlow(partition);
+        return paces.isVerySlow(partition);
     }
 
     /** True if each write to the partition's disk takes seconds, and other brokers have proved much faster. */
     public boolean isOutpaced(Partition partition) {
-        return paces != null && paces.isOutpaced(partition);
+        return paces.isOutpaced(partition);
     }
 
-    /** True if the replica should leave the work to others. A leader does that only for brokers that outpace it. */
+    /** True if the replica should leave the work to others.  */
     public boolean isTooSlow(Partition partition) {
-        return isOutpaced(partition)
-                || (paces != null && !partition.leadership().leads() && paces.hasLongCrawled(partition));
+        return paces.isTooSlow(partition);
     }
 
     /** Writes the staged batches, or has them written in the background. */
@@ -69,10 +72,13 @@ public final class PartitionWrites {
         if (disks == null || isStopped || !partition.log().hasStaged()) {
             partition.writeStaged();
         } else if (paces.isSlow(partition)) {
-            if (isTooSlow(partition)) {
-                onTooSlow.accept(partition, turn);
-            }
+            paces.waits(partition, DiskUse.WRITE, turn);
+            paces.waits(partition, DiskUse.SYNC, turn);
+            long endOffset = partition.log().logEndOffset();
             writeInBackground(partition);
+            if (partition.log().logEndOffset() > endOffset) {
+                paces.compareSyncs(partition, turn);
+            }
         } else {
             long bytes = partition.log().writes().stagedBytes();
             long beganMs = disks.nowMs();
@@ -83,7 +89,7 @@ public final class PartitionWrites {
 
     /** The clock that times the writes; 0 while they are not timed. */
     long nowMs() {
-        return disks == null ? 0 : disks.nowMs();
+        return paces.nowMs();
     }
 
     /**
@@ -91,14 +97,14 @@ public final class PartitionWrites {
      * write, since most appends do not reach the disk.
      */
     void appended(Partition partition, long beganMs, ShardTurn turn) {
-        if (nowMs() - beganMs >= WritePace.VERY_SLOW_MS && !isStopped && !paces.isSlow(partition)) {
+        if (nowMs() - beganMs >= DiskUse.WRITE.verySlowMs && !isStopped && !paces.isSlow(partition)) {
             waited(partition, 0, beganMs, turn);
         }
     }
 
     /** Notes a write for which the shard has waited. */
     private void waited(Partition partition, long bytes, long beganMs, ShardTurn turn) {
-        paces.wrote(partition, bytes, beganMs, disks.nowMs(), turn);
+        paces.took(partition, DiskUse.WRITE, bytes, beganMs, disks.nowMs(), turn);
         if (paces.isSlow(partition)) {
             // Requests have piled up meanwhile. Their rolls and markers would each wait for the disk.
             table.allUnsorted().forEach(any -> any.log().writes().expect());
@@ -184,7 +190,7 @@ public final class PartitionWrites {
         }
         table.touch(partition, turn);
         if (timed.hasWritten && timed.counts) {
-            paces.wrote(partition, timed.bytes, timed.beganMs, timed.beganMs + stepMs, turn);
+            paces.took(partition, DiskUse.WRITE, timed.bytes, timed.beganMs, timed.beganMs + stepMs, turn);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.data.partition.FolderPaces.Key;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import java.nio.file.Path;
@@ -22,8 +23,8 @@ public final class SlowDisks {
     private final Function<Path, DiskWork> writers;
     private final AtomicReferenceArray<Finding> findings;
 
-    /** One shard's folders, by the verdicts of their {@link WritePace}. */
-    record Finding(Set<Path> slow, Set<Path> slowForLong, Set<Path> outpaced, Set<Path> matched) {}
+    /** One shard's folders, by the verdicts of their {@link DiskPace}. */
+    record Finding(Set<Key> slow, Set<Key> slowForLong, Set<Key> outpaced, Set<Key> matched) {}
 
     /**
      * @param clockMs a clock that never jumps
@@ -39,10 +40,18 @@ public final class SlowDisks {
         shards.all().forEach(shard -> findings.set(shard.index(), new Finding(Set.of(), Set.of(), Set.of(), Set.of())));
     }
 
-    /** Lets the shards time their writes from now on. */
+    /** Lets the shards time their disks from now on. */
     public void watch(Partitions partitions) {
         for (Shard shard : shards.all()) {
             shard.sendEvenIfFull(turn -> partitions.tableOf(shard).writes().reportTo(this));
+        }
+    }
+
+    /** Lets the replicas in the folders of these files step aside. Call this at intervals, and once more without files. */
+    public static void leaveHungFolders(Partitions partitions, List<Path> files) {
+        for (Shard shard : partitions.shards()) {
+            PartitionTable table = partitions.tableOf(shard);
+            shard.sendEvenIfFull(turn -> table.writes().paces().noteHung(files, table.allUnsorted(), turn));
         }
     }
 
@@ -50,25 +59,26 @@ public final class SlowDisks {
         return dirs(Finding::slow);
     }
 
-    /** The folders whose writes have been slow for some seconds, and still are. */
+    /** The folders that have been slow for some seconds, and still are. */
     public List<Path> slowForLong() {
         return dirs(Finding::slowForLong);
     }
 
-    private List<Path> dirs(Function<Finding, Set<Path>> which) {
+    private List<Path> dirs(Function<Finding, Set<Key>> which) {
         return findings()
                 .flatMap(finding -> which.apply(finding).stream())
+                .map(Key::dir)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    boolean isOutpaced(Path dir) {
-        return findings().anyMatch(finding -> finding.outpaced().contains(dir));
+    boolean isOutpaced(Key use) {
+        return findings().anyMatch(finding -> finding.outpaced().contains(use));
     }
 
-    boolean isMatched(Path dir) {
-        return findings().anyMatch(finding -> finding.matched().contains(dir));
+    boolean isMatched(Key use) {
+        return findings().anyMatch(finding -> finding.matched().contains(use));
     }
 
     private Stream<Finding> findings() {

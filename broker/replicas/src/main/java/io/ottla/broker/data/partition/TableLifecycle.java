@@ -95,6 +95,7 @@ final class TableLifecycle implements PartitionLifecycle {
             return Optional.empty();
         }
         hosted.remove(name);
+        table.failures().forget(name);
         if (before instanceof Hosted.Opening opening) {
             opening.waiting().forEach(receiver -> receiver.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }

@@ -174,7 +174,7 @@ final class TroubledReplica {
         return switch (stage) {
             case SERVING -> () -> serve(now);
             case HOLDING -> () -> tools.follower().hold(partition, done);
-            case LEAVING -> () -> tools.service().asideReports().stepAside(partition.id());
+            case LEAVING -> () -> leave(now);
             case OVERDUE -> () -> tools.follower().release(partition, turn);
             case WAITING -> () -> {};
             case CHECKING -> () -> check.resume(turn);
@@ -182,6 +182,14 @@ final class TroubledReplica {
             case CUTTING -> () -> cut(done);
             case RETURNING -> this::comeBack;
         };
+    }
+
+    private void leave(Situation now) {
+        if (now.room() == Room.CRAWLING && absence.isForRoom()) {
+            tools.service().asideReports().leaveSlowDisk(partition.id());
+        } else {
+            tools.service().asideReports().stepAside(partition.id());
+        }
     }
 
     private void serve(Situation now) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests what counts as a disk that hangs. */
@@ -14,7 +15,7 @@ class StallWatchTest {
     private static final Path FILE = Path.of("/data/orders-0/0.log");
 
     private final List<Runnable> queued = new ArrayList<>();
-    private final StallWatch.Work writes = new StallWatch.Work("writes", 5_000, queued::add);
+    private final StallWatch.Work writes = new StallWatch.Work(StallWatch.Kind.RECORDS, queued::add);
     private List<DiskCall> calls = List.of(new DiskCall(FILE, 1, 1));
     private final StallWatch watch = new StallWatch(() -> calls, List.of(writes));
     private long nowMs;
@@ -29,7 +30,7 @@ class StallWatchTest {
         while (nowMs < 5_500) {
             assertThat(check()).isEmpty();
         }
-        assertThat(check()).contains(new StallWatch.Stall(FILE, writes));
+        assertThat(check()).contains(new StallWatch.Stall(List.of(FILE), Set.of(writes.kind())));
         assertThat(queued).hasSize(1);
 
         calls = List.of();

@@ -2,8 +2,9 @@ package io.ottla.broker.control.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.control.membership.Withdrawal.Others;
-import io.ottla.broker.control.membership.Withdrawal.Standing;
+import io.ottla.broker.control.membership.Successors.Cover;
+import io.ottla.broker.control.membership.Withdrawal.Course;
+import io.ottla.broker.control.membership.Withdrawal.Hang;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,49 +15,53 @@ class WithdrawalTest {
     private final Withdrawal withdrawal = new Withdrawal();
     private long nowMs;
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        "others can take over, ACTIVE, SOME, true, false",
-        "others have taken over, FENCED, ALL, true, true",
-        "no controller answers, UNKNOWN, ALL, false, true",
-        "the only broker, ACTIVE, NONE, false, false",
-        "a single node whose controller hangs too, UNKNOWN, NONE, false, false"
-    })
-    void aHangLeadsToAFenceOnlyWhereThatHelps(
-            String name, Standing standing, Others others, boolean wantsFence, boolean refuses) {
-        withdrawal.step(true, standing, others, 0);
-        assertThat(withdrawal.wantsFence()).isEqualTo(wantsFence);
-        assertThat(withdrawal.refusesRequests()).isEqualTo(refuses);
+    private Course after(long ms, Hang hang, Cover cover) {
+        nowMs += ms;
+        withdrawal.step(hang, cover, true, nowMs);
+        return withdrawal.course();
+    }
 
-        withdrawal.step(false, standing, others, 500);
-        assertThat(withdrawal.wantsFence()).isFalse();
-        assertThat(withdrawal.refusesRequests()).isFalse();
+    @ParameterizedTest
+    @CsvSource({
+        "PARTIAL, NONE, STAY",
+        "TOTAL, NONE, STAY",
+        "PARTIAL, SOME, STEP_ASIDE",
+        "TOTAL, SOME, FENCE",
+        "PARTIAL, ALL, FENCE"
+    })
+    void aBrokerGivesUpWorkOnlyWhereThatHelps(Hang hang, Cover cover, Course course) {
+        assertThat(after(Withdrawal.NOTICE_MS - 1, hang, cover)).isEqualTo(Course.STAY);
+        assertThat(after(1, hang, cover)).isEqualTo(course);
+        assertThat(after(500, Hang.NONE, cover)).isEqualTo(Course.STAY);
     }
 
     @Test
-    void theWishStaysWhenTheOthersAreFencedToo() {
-        withdrawal.step(true, Standing.ACTIVE, Others.ALL, 0);
-        withdrawal.step(true, Standing.FENCED, Others.NONE, 500);
+    void aBrokerStaysWhileNoControllerAnswers() {
+        withdrawal.step(Hang.TOTAL, Cover.ALL, false, 60_000);
 
-        assertThat(withdrawal.wantsFence()).isTrue();
+        assertThat(withdrawal.course()).isEqualTo(Course.STAY);
+    }
+
+    @Test
+    void aBrokerReturnsWhenTheOthersHangToo() {
+        assertThat(after(5_000, Hang.PARTIAL, Cover.ALL)).isEqualTo(Course.FENCE);
+        assertThat(after(500, Hang.PARTIAL, Cover.NONE)).isEqualTo(Course.STAY);
     }
 
     @Test
     void theRestDoublesWithEachHangUnlessTheBrokerIsNeeded() {
-        assertThat(Stream.generate(() -> restMs(Others.ALL)).limit(6))
+        assertThat(Stream.generate(() -> restMs(Cover.ALL)).limit(6))
                 .containsExactly(500L, 4_000L, 8_000L, 16_000L, 32_000L, 32_000L);
-        assertThat(restMs(Others.SOME)).isEqualTo(500);
-
+        assertThat(restMs(Cover.SOME)).isEqualTo(500);
         nowMs += 600_000;
-        assertThat(restMs(Others.ALL)).isEqualTo(500);
+        assertThat(restMs(Cover.ALL)).isEqualTo(500);
     }
 
-    private long restMs(Others others) {
+    private long restMs(Cover cover) {
+        Course course = after(5_000, Hang.TOTAL, cover);
         long hungMs = nowMs;
-        withdrawal.step(true, Standing.ACTIVE, others, nowMs);
-        while (withdrawal.wantsFence()) {
-            nowMs += 500;
-            withdrawal.step(false, Standing.FENCED, others, nowMs);
+        while (course == Course.FENCE) {
+            course = after(500, Hang.NONE, cover);
         }
         return nowMs - hungMs;
     }

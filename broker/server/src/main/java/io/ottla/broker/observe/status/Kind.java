@@ -11,6 +11,7 @@ public enum Kind {
     WRITES_REFUSED(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
     DISK_HANGS(Level.BAD, "docs/recovery.md#a-disk-that-hangs"),
     FOLDER_OFFLINE(Level.BAD, "docs/recovery.md#a-log-directory-is-offline"),
+    REPLICA_OFFLINE(Level.BAD, "docs/recovery.md#a-replica-is-offline"),
     NAME_CLASH(Level.BAD, "docs/recovery.md#two-topics-differ-only-in-case"),
     BROKER_DOWN(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
     BROKER_SILENT(Level.BAD, "docs/recovery.md#a-broker-is-out-of-reach"),

@@ -3,6 +3,7 @@ package io.ottla.broker.control.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.observe.health.Readiness;
@@ -11,6 +12,7 @@ import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.QuorumInfo;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.Command;
@@ -18,6 +20,7 @@ import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.storage.disk.DiskCall;
+import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
@@ -152,6 +155,24 @@ class MembershipTest {
         assertThat(joined).isDone();
     }
 
+    private record WatchedBroker(ClusterView view, List<Optional<String>> refusals) implements HungDisks.Broker {
+        @Override
+        public void tellOthers(String hang) {}
+
+        @Override
+        public Set<Integer> hungOthers() {
+            return Set.of();
+        }
+
+        @Override
+        public void refuseRequests(Optional<String> reason) {
+            refusals.add(reason);
+        }
+
+        @Override
+        public void leaveFoldersOf(List<Path> files) {}
+    }
+
     @Test
     void aBrokerIsFencedAndNotReadyWhileItsDiskHangs() {
         ImageBuilder images = new ImageBuilder(controller.image);
@@ -159,20 +180,24 @@ class MembershipTest {
         controller.image = images.image();
         List<DiskCall> calls = new ArrayList<>(List.of(new DiskCall(Path.of("data"), 1, 1)));
         List<Optional<String>> refusals = new ArrayList<>();
-        StallWatch watch = new StallWatch(() -> calls, List.of(new StallWatch.Work("writes", 500, never -> {})));
-        HungDisks disks = new HungDisks(watch, membership, refusals::add, new MetricsRegistry());
+        StallWatch watch =
+                new StallWatch(() -> calls, List.of(new StallWatch.Work(StallWatch.Kind.SHARD, never -> {})));
+        ClusterView view = ClusterView.empty(
+                1, Uuid.ZERO, BrokerConfigs.of(Map.of()), new ProducerSettings(1, true), controller.image);
+        HungDisks disks = new HungDisks(watch, membership, new WatchedBroker(view, refusals), new MetricsRegistry());
         Readiness readiness = new Readiness(() -> "starting");
         readiness.serves(membership::isFenced, () -> 0, 9_000);
-        readiness.unless(disks::trouble);
+        readiness.unless(disks::outage);
         var unused = membership.join();
         shard.send(disks::check);
 
-        for (int check = 0; check < 4; check++) {
+        for (int check = 0; check < 16; check++) {
+            shard.send(turn -> disks.heard(2, Set.of(2), turn));
             pass(500);
         }
         assertThat(membership.isFenced()).isTrue();
         assertThat(readiness.lacking())
-                .contains("the disk of data has not answered for over 500 ms, and holds up writes")
+                .contains("the disk of data has not answered for over 5000 ms, and holds up writes to partitions")
                 .isEqualTo(refusals.getLast());
 
         calls.clear();

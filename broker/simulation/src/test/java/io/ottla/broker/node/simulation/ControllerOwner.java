@@ -9,6 +9,7 @@ import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.driver.ControllerTurns;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.FeatureRange;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,9 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** The thread of a simulated node's controller, and the controller as the node sees it. */
 final class ControllerOwner extends Owner implements Controller {
+    private static final int THREAD_ID = -2;
+
+    final DiskWaits waits;
+    private final DiskSpeed speed;
     private final ControllerTurns turns;
     private final Controller real;
     private final MainThread main;
@@ -27,7 +33,9 @@ final class ControllerOwner extends Owner implements Controller {
     /** Nodes ask for this with each message, and only a turn changes it. Null until they do. */
     private QuorumInfo quorum;
 
-    ControllerOwner(ControllerTurns turns, MainThread main, ClusterPlan plan) {
+    ControllerOwner(ControllerTurns turns, MainThread main, ClusterPlan plan, LongSupplier clockMs, DiskSpeed speed) {
+        this.waits = new DiskWaits(clockMs, THREAD_ID);
+        this.speed = speed;
         this.plan = plan;
         this.turns = turns;
         this.real = turns.controller();
@@ -36,15 +44,19 @@ final class ControllerOwner extends Owner implements Controller {
 
     @Override
     long workAtMs() {
-        return turns.dueMs();
+        return waits.workAtMs(turns.dueMs());
     }
 
     @Override
     void work() {
+        quorum = null;
+        waits.work(this::takeTurn, speed.isSlow(SimulatedDisk.Operation.FORCE));
+        quorum = null;
+    }
+
+    private void takeTurn() {
         try {
-            quorum = null;
             turns.take();
-            quorum = null;
         } catch (IOException fatal) {
             throw new UncheckedIOException(fatal);
         }

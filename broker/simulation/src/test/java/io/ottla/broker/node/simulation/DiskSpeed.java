@@ -1,44 +1,54 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The time that a write takes in each data folder of a simulated process. Only shards, writers and the keeper wait. */
+/** The time that a write, a sync or a read takes in each data folder of a simulated process. */
 final class DiskSpeed {
-    private final Map<Path, Long> writeMs = new LinkedHashMap<>();
-
+    private final Map<Calls, Long> timesMs = new LinkedHashMap<>();
     private long spentMs;
 
+    private record Calls(Operation operation, Path dir) {}
+
+    /** Sets the time of a write. */
     void set(Path dir, long ms) {
-        writeMs.put(dir, ms);
-        writeMs.remove(dir, 0L);
+        set(Operation.WRITE, dir, ms);
+    }
+
+    void set(Operation operation, Path dir, long ms) {
+        Calls calls = new Calls(operation, dir);
+        timesMs.put(calls, ms);
+        timesMs.remove(calls, 0L);
     }
 
     boolean isAnySlow() {
-        return !writeMs.isEmpty();
+        return !timesMs.isEmpty();
     }
 
-    long writeMs(Path file) {
-        for (Map.Entry<Path, Long> dir : writeMs.entrySet()) {
-            if (file.startsWith(dir.getKey())) {
-                return dir.getValue();
+    boolean isSlow(Operation operation) {
+        return isAnySlow() && timesMs.keySet().stream().anyMatch(calls -> calls.operation() == operation);
+    }
+
+    /** Called within each call to the disk. Returns its time. */
+    long spend(Operation operation, Path file) {
+        for (Map.Entry<Calls, Long> slow : timesMs.entrySet()) {
+            if (slow.getKey().operation() == operation
+                    && file.startsWith(slow.getKey().dir())) {
+                spentMs += slow.getValue();
+                return slow.getValue();
             }
         }
         return 0;
     }
 
-    /** Called within each write. */
-    void spend(Path file) {
-        spentMs += writeMs(file);
-    }
-
-    /** The time of all writes so far. */
+    /** The time of all calls so far. */
     long spentMs() {
         return spentMs;
     }
 
     void heal() {
-        writeMs.clear();
+        timesMs.clear();
     }
 }

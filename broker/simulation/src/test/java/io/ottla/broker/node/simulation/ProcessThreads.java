@@ -15,6 +15,7 @@ import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.driver.ControllerTurns;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.disk.DiskCall;
+import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class ProcessThreads implements Threads {
     private final List<ShardOwner> dataShards = new ArrayList<>();
     private final List<MainThread> waiters = new ArrayList<>();
     private final KeeperOwner keeper;
-    private final TaskQueue pools;
+    private final PoolOwner pools;
     private Optional<ControllerOwner> controller = Optional.empty();
     private long diskIsSlowUntilMs;
     private Owner last;
@@ -49,7 +50,7 @@ final class ProcessThreads implements Threads {
         this.shardCount = shardCount;
         main = add(new MainThread(machine::steadyMs));
         keeper = add(new KeeperOwner(machine::steadyMs, speed));
-        pools = newQueue();
+        pools = add(new PoolOwner(machine::steadyMs, speed));
     }
 
     private <T extends Owner> T add(T owner) {
@@ -137,15 +138,25 @@ final class ProcessThreads implements Threads {
         return machine.steadyMs() < diskIsSlowUntilMs || speed.isAnySlow() || waits().anyMatch(DiskWaits::isWaiting);
     }
 
-    /** Called within each write to the disk. */
-    void writes(Path file) {
-        speed.spend(file);
-        dataShards.forEach(shard -> shard.writes(file));
-        keeper.waits.waitUntil(machine.steadyMs() + speed.writeMs(file), file);
+    /** Called within each call to the disk. Only the pools wait for reads: the other threads read from the page cache. */
+    void calls(Operation operation, Path file) {
+        long callMs = speed.spend(operation, file);
+        long untilMs = machine.steadyMs() + callMs;
+        if (operation == Operation.WRITE) {
+            dataShards.forEach(shard -> shard.writesUntil(untilMs, file));
+            keeper.waits.waitUntil(untilMs, file);
+        } else if (callMs > 0) {
+            (operation == Operation.READ ? pools.threads().stream() : waits())
+                    .forEach(thread -> thread.waitUntil(untilMs, file));
+        }
     }
 
     private Stream<DiskWaits> waits() {
-        return Stream.concat(dataShards.stream().map(shard -> shard.waits), Stream.of(keeper.waits));
+        List<DiskWaits> all = new ArrayList<>(pools.threads());
+        dataShards.forEach(shard -> all.add(shard.waits));
+        all.add(keeper.waits);
+        controller.ifPresent(owner -> all.add(owner.waits));
+        return all.stream();
     }
 
     List<DiskCall> pendingDiskCalls() {
@@ -186,7 +197,7 @@ final class ProcessThreads implements Threads {
 
     @Override
     public Worker startWorker(String name) {
-        return new Worker(pools, () -> {});
+        return new Worker(pools.tasks, () -> {});
     }
 
     @Override
@@ -214,7 +225,7 @@ final class ProcessThreads implements Threads {
             Consumer<ClusterImage> ownCopy)
             throws IOException {
         ControllerTurns turns = new ControllerTurns(settings, environment, network, ownCopy, machine::steadyMs);
-        controller = Optional.of(add(new ControllerOwner(turns, main, plan)));
+        controller = Optional.of(add(new ControllerOwner(turns, main, plan, machine::steadyMs, speed)));
         return controller.get();
     }
 

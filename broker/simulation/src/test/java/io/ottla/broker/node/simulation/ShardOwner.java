@@ -29,8 +29,8 @@ final class ShardOwner extends Owner {
     }
 
     /** Called within each write of the process. */
-    void writes(Path file) {
-        waits.waitUntil(Math.max(hangsUntilMs, machine.steadyMs() + speed.writeMs(file)), file);
+    void writesUntil(long timeMs, Path file) {
+        waits.waitUntil(Math.max(hangsUntilMs, timeMs), file);
     }
 
     /** Lets the time until then count for the shard, even if it has no turn. */

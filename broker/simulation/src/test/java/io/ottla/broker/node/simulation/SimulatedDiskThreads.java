@@ -18,10 +18,10 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     private final Machine machine;
     private final MainThread main;
     private final KeeperOwner keeper;
-    private final TaskQueue pools;
+    private final PoolOwner pools;
     private final DiskSpeed speed;
 
-    SimulatedDiskThreads(Machine machine, MainThread main, KeeperOwner keeper, TaskQueue pools, DiskSpeed speed) {
+    SimulatedDiskThreads(Machine machine, MainThread main, KeeperOwner keeper, PoolOwner pools, DiskSpeed speed) {
         this.speed = speed;
         this.machine = machine;
         this.main = main;
@@ -30,7 +30,8 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     }
 
     private void submit(Runnable task, Consumer<Optional<Throwable>> done) {
-        pools.after(machine.random().nextInt(TASK_MAX_MS), () -> DiskWork.run(task, done));
+        pools.tasks.after(
+                machine.random().nextInt(TASK_MAX_MS), () -> pools.runWithWaits(() -> DiskWork.run(task, done)));
     }
 
     @Override
@@ -72,10 +73,16 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     /** The bytes reach the file at once, and the calls return late. */
     @Override
     public DiskWork writers(Path dir) {
-        return (task, done) -> pools.after(machine.random().nextInt(TASK_MAX_MS), () -> {
+        return (task, done) -> pools.tasks.after(machine.random().nextInt(TASK_MAX_MS), () -> {
             long beforeMs = speed.spentMs();
-            DiskWork.run(task, failure -> pools.after(speed.spentMs() - beforeMs, () -> done.accept(failure)));
+            DiskWork.run(
+                    task, failure -> pools.runAfterWait(speed.spentMs() - beforeMs, dir, () -> done.accept(failure)));
         });
+    }
+
+    @Override
+    public DiskWork journalWriters(Path dir) {
+        return this::submit;
     }
 
     @Override

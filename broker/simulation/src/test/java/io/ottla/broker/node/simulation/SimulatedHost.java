@@ -120,9 +120,9 @@ final class SimulatedHost {
             return Optional.empty();
         }
         switch (operation) {
-            case WRITE -> process.get().threads().writes(path);
+            case WRITE, FORCE, READ -> process.get().threads().calls(operation, path);
             case DELETE, RENAME, TRUNCATE -> cluster.checks().mayRemove(path);
-            case CREATE, FORCE, READ -> {}
+            case CREATE -> {}
         }
         return hasFailedDir() && failedDirs.stream().anyMatch(path::startsWith)
                 ? Optional.of(new IOException(DISK_FAILED))

@@ -49,6 +49,9 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
         if (running.folders().stream().anyMatch(folder -> !folder.isOnline())) {
             return "has a data folder that is offline";
         }
+        if (running.shows(Sign.Type.REPLICA_OFFLINE)) {
+            return "has a replica that is offline";
+        }
         if (running.shows(Sign.Type.REPLICA_FULL)) {
             return "has a full disk";
         }

@@ -53,8 +53,9 @@ record DiskRules(Broker broker) {
     private Optional<Finding> ofFolder(Folder folder) {
         if (!folder.isOnline()) {
             return Optional.of(of(Kind.FOLDER_OFFLINE, "The data folder " + place(folder.path()) + " is offline")
-                    .because("A read or write has failed there. The broker's log names the file.")
-                    .remedy("Repair or replace the disk, and restart the broker."));
+                    .because(
+                            "A read or write has failed there, or the folder was removed or unmounted. The broker's log says which.")
+                    .remedy("Mount, repair or replace the disk, and restart the broker."));
         }
         if (!folder.hasSize()) {
             return Optional.empty();
@@ -129,9 +130,9 @@ record DiskRules(Broker broker) {
         return Optional.of(of(Kind.DISK_SLOW, "The disk of " + place(paths.isEmpty() ? "a folder" : paths) + " is slow")
                 .because(
                         aside.isEmpty()
-                                ? "One write after the other takes 10 ms or more, and producers wait for it."
-                                : "Each write takes a second or more." + aside)
+                                ? "Clients wait for it: writes take 10 ms or more, flushes 100 ms, or reads a second."
+                                : "Its writes, flushes or reads take seconds, or hang." + aside)
                 .remedy("Check the device and its load, for example with 'iostat -x 5'. If it stays slow, replace it."
-                        + " The finding ends after some quick writes."));
+                        + " The finding ends once the disk is quick again."));
     }
 }

@@ -36,6 +36,7 @@ record SignRules(int brokerId, Sign sign) {
                     REPLICA_FULL,
                     REPLICA_SLOW,
                     MIRROR_LAG -> null;
+            case REPLICA_OFFLINE -> offline();
             case REPLICA_DAMAGED -> damaged();
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();
@@ -90,6 +91,13 @@ record SignRules(int brokerId, Sign sign) {
     /** Quotes the broker's own words. */
     static String said(String words) {
         return "It says: " + words + (words.endsWith(".") ? "" : ".");
+    }
+
+    private Finding offline() {
+        return of(Kind.REPLICA_OFFLINE, some(sign.amount(), "offline replica") + " on " + broker())
+                .because(named() + said(sign.detail()))
+                .remedy(
+                        "Put back any files that were moved, and restart the broker. It copies missing records from the other replicas.");
     }
 
     private Finding damaged() {

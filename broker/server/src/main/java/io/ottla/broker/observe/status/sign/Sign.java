@@ -29,6 +29,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         DISK_SLOW,
         /** The detail is the data folder, and the amount the milliseconds until it is full. */
         DISK_FILLS,
+        /** The log has failed in a working data folder. The detail is the reason. */
+        REPLICA_OFFLINE,
         REPLICA_DAMAGED,
         REPLICA_STALE,
         REPLICA_REPAIRING,

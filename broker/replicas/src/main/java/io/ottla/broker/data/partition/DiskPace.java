@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
 /**
- * Judges one data folder by the times that writes to it take. Pure.
+ * Judges one data folder by the times of one {@link DiskUse}. Here, "write" stands for any of them. Pure.
  *
  * <pre>
  *   quick    ──three slow writes in a row, or one very slow write──► slow
@@ -14,14 +14,12 @@ package io.ottla.broker.data.partition;
  * paused machine delays some writes. It does not delay one after the other by a second, and spare the followers. A
  * folder without leaders gets no such comparison, so only a much longer time speaks against it.
  */
-final class WritePace {
-    static final long SLOW_MS = 10;
-    static final long VERY_SLOW_MS = 1_000;
+final class DiskPace {
 
     /** A large write takes long on a healthy disk too. It gets a millisecond for so many bytes, up to the next limit. */
     private static final long BYTES_PER_MS = 16 << 10;
 
-    private static final long SLOW_AT_ANY_SIZE_MS = 100;
+    private static final long SLOW_AT_ANY_SIZE_FACTOR = 10;
     private static final int SLOW_IN_A_ROW = 3;
     private static final int QUICK_IN_A_ROW = 20;
     private static final int CRAWLING_ROUNDS = 3;
@@ -36,6 +34,7 @@ final class WritePace {
     /** This is longer than a replica stays aside, and so without writes. */
     private static final long MEMORY_OF_CRAWLING_MS = 900_000;
 
+    private final DiskUse use;
     private boolean isSlow;
 
     /** The writes in a row that speak against {@link #isSlow}. */
@@ -54,9 +53,13 @@ final class WritePace {
     private int outpaced;
     private boolean isMatched;
 
-    void wrote(long bytes, long beganMs, long endedMs) {
+    DiskPace(DiskUse use) {
+        this.use = use;
+    }
+
+    void took(long bytes, long beganMs, long endedMs) {
         long tookMs = endedMs - beganMs;
-        boolean wasSlow = tookMs >= Math.min(SLOW_MS + bytes / BYTES_PER_MS, SLOW_AT_ANY_SIZE_MS);
+        boolean wasSlow = tookMs >= Math.min(use.slowMs + bytes / BYTES_PER_MS, use.slowMs * SLOW_AT_ANY_SIZE_FACTOR);
         lastSlowMs = wasSlow ? endedMs : lastSlowMs;
         contrary = wasSlow == isSlow ? 0 : contrary + 1;
         if (wasSlow) {
@@ -64,11 +67,11 @@ final class WritePace {
         } else if (!isSlow || contrary >= QUICK_TO_END_LASTING) {
             slowSinceMs = Long.MAX_VALUE;
         }
-        if (contrary >= (isSlow ? QUICK_IN_A_ROW : SLOW_IN_A_ROW) || (!isSlow && tookMs >= VERY_SLOW_MS)) {
+        if (contrary >= (isSlow ? QUICK_IN_A_ROW : SLOW_IN_A_ROW) || (!isSlow && tookMs >= use.verySlowMs)) {
             isSlow = !isSlow;
             contrary = 0;
         }
-        if (tookMs < VERY_SLOW_MS) {
+        if (tookMs < use.verySlowMs) {
             rounds = 0;
             outpaced = 0;
             isMatched = false;
@@ -126,6 +129,10 @@ final class WritePace {
 
     /** True if the last slow write is too old to tell anything. */
     boolean isOutdated(long nowMs) {
+        if (use == DiskUse.READ) {
+            // A replica that has given up the lead gets no reads that could speak for it.
+            return nowMs - lastSlowMs > LASTING_MEMORY_MS;
+        }
         return nowMs - lastSlowMs > (isCrawling() ? MEMORY_OF_CRAWLING_MS : MEMORY_MS);
     }
 }

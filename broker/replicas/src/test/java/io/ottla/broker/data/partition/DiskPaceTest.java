@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class WritePaceTest {
-    private final WritePace pace = new WritePace();
+class DiskPaceTest {
+    private final DiskPace pace = new DiskPace(DiskUse.WRITE);
     private long nowMs;
 
     private void write(int times, long bytes, long tookMs) {
         for (int i = 0; i < times; i++) {
-            pace.wrote(bytes, nowMs, nowMs + tookMs);
+            pace.took(bytes, nowMs, nowMs + tookMs);
             nowMs += tookMs;
         }
     }
@@ -78,7 +78,7 @@ class WritePaceTest {
     @Test
     void writesThatOnePauseHasDelayedCountOnce() {
         for (int thread = 0; thread < 8; thread++) {
-            pace.wrote(100, thread, 60_000 + thread);
+            pace.took(100, thread, 60_000 + thread);
             pace.compared(true);
         }
         assertThat(pace.isOutpaced()).isFalse();

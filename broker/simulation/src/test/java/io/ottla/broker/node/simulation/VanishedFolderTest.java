@@ -1,0 +1,90 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.dirs.MetaProperties;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files vanish under node 1, which leads a partition. */
+@Tag("full")
+class VanishedFolderTest {
+    private static final int NOTICE_MS = 10_000;
+
+    private final ScriptedPartition partition = new ScriptedPartition(1);
+    private final SimulatedCluster cluster = partition.cluster;
+    private Path folder;
+
+    @BeforeEach
+    void fill() {
+        partition.fill(4);
+        folder = partition.log(1).folder();
+        cluster.log().expectFindings();
+    }
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    private void awaitHandover() {
+        cluster.runUntil(
+                "the others take over",
+                NOTICE_MS,
+                () -> !partition.state().isr().contains(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1000", "1, 1000", "1, 1"})
+    void aLogWithoutItsFolderGoesOfflineAloneAndIsCopiedAfterARestart(int writes, String flushMessages) {
+        partition.configure("flush.messages", flushMessages);
+
+        partition.files(1).delete(folder);
+        partition.fill(writes);
+
+        awaitHandover();
+        assertThat(partition.node(1).conditions(Set.of(KeyedWriter.TOPIC), true))
+                .anyMatch(text -> text.contains(folder.toString()));
+        partition.restart(1, () -> {});
+        partition.awaitSound();
+        assertThat(partition.offsets(1)).hasSizeGreaterThanOrEqualTo(4).isEqualTo(partition.offsets(2));
+    }
+
+    @Test
+    void aLogWithoutItsActiveSegmentGoesOffline() {
+        partition.files(1).delete(partition.segments(1).getLast());
+
+        awaitHandover();
+    }
+
+    @Test
+    void nothingIsWrittenBelowTheMountPointOfAnUnmountedDisk() throws IOException {
+        Path dir = folder.getParent();
+        cluster.host(1).disk().rename(dir, dir.resolveSibling("unmounted"));
+        cluster.host(1).disk().createFolders(dir);
+
+        cluster.operator().createTopic("new", 4);
+
+        awaitHandover();
+        cluster.run(NOTICE_MS);
+        assertThat(partition.files(1).in(dir)).isEmpty();
+    }
+
+    @Test
+    void aFolderThatHasOnlyLostItsMetaPropertiesStaysInUse() {
+        PartitionRegistration before = partition.state();
+
+        partition.files(1).delete(folder.resolveSibling(MetaProperties.FILE_NAME));
+        cluster.run(NOTICE_MS);
+
+        assertThat(partition.state()).isEqualTo(before);
+    }
+}
