@@ -28,6 +28,16 @@ public enum Accident {
             nodes -> Firewall.wrongMtu(nodes, nodes.activeController())),
     SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
     CRAWLING_DISK("a disk takes 3 s for each write", Slowness::prepareTwoDisks, Slowness::onCrawlingDisk),
+    STALLED_SYNCS("fsync stalls for 40 s on all nodes", Slowness::prepare, SickDisks::stalledSyncs),
+    SLOW_SYNCS(
+            "a disk takes 2 s for each fsync, with flush.messages=1", SickDisks::prepareFlushes, SickDisks::slowSyncs),
+    HUNG_READS("a leader's disk hangs on reads of old records", Slowness::prepareTwoDisks, SickDisks::hungReads),
+    REMOVED_PARTITION(
+            "a partition's directory is removed under its leader",
+            SickDisks::prepareFlushes,
+            SickDisks::removedPartition),
+    UNMOUNTED_DISK(
+            "a log directory is unmounted under its broker", Slowness::prepareTwoDisks, SickDisks::unmountedDisk),
     SLOW_READERS("eight consumers of 200 partitions pause; 1,024 open files", Crowds::prepare, Crowds::slowReaders),
     LEAKED_CONNECTIONS(
             "a node restarts while leaked connections fill its leader; 1,024 open files",

@@ -43,8 +43,21 @@ public final class SlowWrites implements AutoCloseable {
 
     /** Delays each write of a prepared node to {@code folder}, until the result is closed. */
     public static SlowWrites begin(TargetSettings node, Path folder, Duration delay) throws IOException {
-        return new SlowWrites(
-                Files.createSymbolicLink(orderOf(node), Path.of(delay.toMillis() + " " + folder.toRealPath())));
+        return begin(node, "ws", folder, delay);
+    }
+
+    /** Like {@link #begin(TargetSettings, Path, Duration)}, but writes to the page cache stay quick. */
+    static SlowWrites beginForSyncs(TargetSettings node, Path folder, Duration delay) throws IOException {
+        return begin(node, "s", folder, delay);
+    }
+
+    static SlowWrites beginForReads(TargetSettings node, Path folder, Duration delay) throws IOException {
+        return begin(node, "r", folder, delay);
+    }
+
+    private static SlowWrites begin(TargetSettings node, String calls, Path folder, Duration delay) throws IOException {
+        return new SlowWrites(Files.createSymbolicLink(
+                orderOf(node), Path.of(delay.toMillis() + " " + calls + " " + folder.toRealPath())));
     }
 
     private static Path orderOf(TargetSettings node) {

@@ -63,7 +63,7 @@ final class Slowness {
         return prepare(nodes);
     }
 
-    private static Path secondDisk(TargetSettings node) {
+    static Path secondDisk(TargetSettings node) {
         return node.workFolder().resolve("second");
     }
 

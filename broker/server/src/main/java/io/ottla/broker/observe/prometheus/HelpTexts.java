@@ -104,7 +104,7 @@ final class HelpTexts {
             entry(
                     "clock_doubted",
                     "1 while this broker's clock differs from that of the others, has jumped, or is unconfirmed"),
-            entry("log_dirs_slow", "Data folders to which one write after the other takes 10 ms or more"),
+            entry("log_dirs_slow", "Data folders whose writes, flushes or reads are slow"),
             entry("unreachable_brokers", "Active brokers that this broker cannot reach"),
             entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),
             entry("disk_hangs_total", "Times that a disk did not answer and held up the broker"),

@@ -51,6 +51,8 @@ final class Accidents {
         LEAKED_CONNECTIONS(1),
         HUNG_SHARD(1),
         CRAWLING_DISKS(1),
+        STALLED_SYNCS(1),
+        SLOW_SYNCS(1),
         ALL_KILLED(1),
         TAILS_CUT(1),
         POWER_FAILURE(1),
@@ -105,6 +107,8 @@ final class Accidents {
             case LEAKED_CONNECTIONS -> new Shortages(cluster, victim).leakedConnections();
             case HUNG_SHARD -> hangShard();
             case CRAWLING_DISKS -> crawl();
+            case STALLED_SYNCS -> new SickDisks(cluster).stallEverywhere();
+            case SLOW_SYNCS -> new SickDisks(cluster).slowSyncs(victim);
             case ALL_KILLED -> killAll();
             case TAILS_CUT -> cutTails();
             case POWER_FAILURE -> failPower();

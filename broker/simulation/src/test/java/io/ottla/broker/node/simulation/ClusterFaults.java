@@ -71,6 +71,7 @@ final class ClusterFaults {
 
     private void addFaultsOfDisks(Severity severity) {
         onNode(1, "a slow disk", node -> node.threads().slowDisk(random.nextInt(PAUSE_MAX_MS)));
+        onNode(1, "slow syncs or reads", new SickDisks(cluster)::strike);
         onNode(1, "a hanging shard", node -> node.threads().hangShard(random.nextInt(PAUSE_MAX_MS)));
         onNode(
                 1,

@@ -46,7 +46,18 @@ final class NodeRules {
 
     private static List<Finding> ofQuorum(ClusterState state, Quorum quorum, PacketLoss loss) {
         if (!quorum.isActive()) {
-            return List.of(noController());
+            Absences hung = Absences.of(
+                    state,
+                    state.brokers().stream()
+                            .map(Broker::id)
+                            .filter(id -> state.hangOf(id).isPresent()));
+            return List.of(
+                    hung.brokers().isEmpty()
+                            ? noController()
+                            : noController()
+                                    .because("A controller works only while its disk does. " + hung.cause())
+                                    .remedy(
+                                            "Bring those disks back, and check that a majority of the controllers runs."));
         }
         // A node that is also a broker, and does not run or loses packets, has a finding as that.
         return quorum.away().stream()
