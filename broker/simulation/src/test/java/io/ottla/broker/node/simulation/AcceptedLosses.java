@@ -1,24 +1,40 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.wire.batch.RecordBatch;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** The cases in which a partition may get a leader that lacks committed records, although another disk has them. */
+/** Remembers what faults and the operator have done to each batch of a partition, and finds the excuse for its loss. */
 final class AcceptedLosses {
     private final SimulatedCluster cluster;
+
+    /** By node, the batches that a fault has taken from its log, or has left behind a hole. */
+    private final Map<Integer, Map<OffsetAndEpoch, Harm>> harmed = new TreeMap<>();
+
+    /** The nodes that have not opened the log since a fault. Their start may still cut off the harmed batches. */
+    private final Set<Integer> shaken = new TreeSet<>();
 
     /** The nodes whose logs an election may leave out. */
     private final Set<SimulatedHost> unheard = new HashSet<>();
 
-    /** True once a fault has taken committed records from some replica. */
-    private boolean isShortened;
-
     private int askedEpoch;
+
+    /** Some replica has flushed the committed batches before this offset. */
+    private long flushedOffset;
 
     AcceptedLosses(SimulatedCluster cluster) {
         this.cluster = cluster;
+    }
+
+    static OffsetAndEpoch placeOf(RecordBatch batch) {
+        return new OffsetAndEpoch(batch.baseOffset(), batch.partitionLeaderEpoch());
     }
 
     /** Notes that the operator has asked for an election in this epoch, which need not wait for these nodes. */
@@ -27,22 +43,71 @@ final class AcceptedLosses {
         askedEpoch = epoch;
     }
 
-    /** Notes that a leader has begun to act. */
-    void led(int epoch) {
+    /** Notes that a leader has begun to act, and goes on from this end of the history. */
+    void led(int epoch, long endOffset) {
+        flushedOffset = Math.min(flushedOffset, endOffset);
         if (epoch > askedEpoch) {
             unheard.clear();
         }
     }
 
-    void shortened() {
-        isShortened = true;
+    void flushed(long offset) {
+        flushedOffset = Math.max(flushedOffset, offset);
     }
 
-    /** @param hasMore tells if a node has committed records that the new leader lacks */
-    boolean allows(Predicate<SimulatedHost> hasMore) {
-        if (!cluster.plan().comparesLogs()) {
-            return isShortened || !unheard.isEmpty();
+    /** Notes the batches of a log before a fault. Earlier harm to them is over if the node has run since. */
+    void shake(SimulatedHost host, Set<OffsetAndEpoch> stored) {
+        if (shaken.add(host.id)) {
+            harmedOn(host.id).keySet().removeAll(stored);
         }
-        return cluster.hosts().stream().filter(hasMore).allMatch(unheard::contains);
+    }
+
+    void harm(SimulatedHost host, OffsetAndEpoch batch, Harm harm) {
+        harmedOn(host.id).merge(batch, harm, (earlier, later) -> earlier == Harm.DAMAGE ? earlier : later);
+    }
+
+    boolean isShaken(SimulatedHost host) {
+        return shaken.contains(host.id);
+    }
+
+    void opened(SimulatedHost host) {
+        shaken.remove(host.id);
+    }
+
+    private Map<OffsetAndEpoch, Harm> harmedOn(int node) {
+        return harmed.computeIfAbsent(node, any -> new HashMap<>());
+    }
+
+    boolean isHarmed(SimulatedHost host, RecordBatch batch) {
+        return harmedOn(host.id).containsKey(placeOf(batch));
+    }
+
+    /** True if the host's next start may lack the batch. */
+    boolean isAtRisk(SimulatedHost host, RecordBatch batch) {
+        return isShaken(host) && isHarmed(host, batch);
+    }
+
+    /** The excuse if a fault takes the last copy. Power failures alone have none for a batch that was once flushed. */
+    Optional<Excuse> forFault(RecordBatch batch) {
+        if (harmed.values().stream().anyMatch(ofNode -> ofNode.get(placeOf(batch)) == Harm.DAMAGE)) {
+            return Optional.of(Excuse.LAST_COPY_DAMAGED);
+        }
+        boolean wasFlushed = cluster.plan().has(ClusterPlan.Trait.FLUSHES) || batch.baseOffset() < flushedOffset;
+        return wasFlushed ? Optional.empty() : Optional.of(Excuse.NEVER_FLUSHED);
+    }
+
+    /** The excuse if a new leader lacks a batch that the logs of the {@code holders} have. */
+    Optional<Excuse> forElection(SimulatedHost leader, RecordBatch batch, List<SimulatedHost> holders) {
+        if (holders.isEmpty() && cluster.hosts().stream().anyMatch(host -> isHarmed(host, batch))) {
+            return forFault(batch);
+        }
+        boolean isBlind = !cluster.plan().comparesLogs();
+        if (!unheard.isEmpty() && unheard.containsAll(holders)) {
+            return Optional.of(Excuse.FORCED_ELECTION);
+        }
+        Harm harm = harmedOn(leader.id).get(placeOf(batch));
+        boolean hasLost =
+                harm == Harm.DAMAGE || (harm != null && !cluster.plan().has(ClusterPlan.Trait.FLUSHES));
+        return isBlind && (hasLost || !unheard.isEmpty()) ? Optional.of(Excuse.BLIND_ELECTION) : Optional.empty();
     }
 }

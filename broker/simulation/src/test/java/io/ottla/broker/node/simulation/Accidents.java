@@ -120,8 +120,8 @@ final class Accidents {
             case WRONG_DEFAULT -> mistype();
             case SERIES -> series();
         };
-        cluster.runUntil(
-                "writes go on after " + kind, withinMs, cluster.clients().progress(SimulatedWriter.class));
+        new Runbook(cluster)
+                .await("writes go on after " + kind, withinMs, cluster.clients().progress(SimulatedWriter.class));
         if (random.nextBoolean()) {
             victim.returnAfterAll();
         }
@@ -279,8 +279,8 @@ final class Accidents {
 
     /** After a power failure, the operator gives up on one node. The longer one of the other logs must win. */
     private int loseOne() {
-        endAll(SimulatedHost::losePower);
         victim.neverReturn();
+        endAll(SimulatedHost::losePower);
         hosts.forEach(SimulatedHost::start);
         cluster.runUntil(
                 "two nodes serve",

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.data.partition.CountedReplicas;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.schemas.topic.SchemaTopic;
 import java.nio.file.Path;
@@ -38,8 +39,24 @@ final class ClusterChecks {
         further = further.andThen(check);
     }
 
+    /** The logs that keep each batch. */
     List<CommittedRecords> all() {
+        return committed.values().stream()
+                .filter(records -> !records.history.isCleaned())
+                .toList();
+    }
+
+    /** Those logs, and the one of the {@link KeyedWriter}. */
+    List<CommittedRecords> withKeyed() {
         return List.copyOf(committed.values());
+    }
+
+    /** Begins the history of an empty partition that only a {@link KeyedWriter} and random faults will touch. */
+    void followKeys(PartitionId id) {
+        if (cluster.plan().nodes() > 1) {
+            committed.put(id, new CommittedRecords(id, cluster));
+            changed(id, cluster.metadata().of(id));
+        }
     }
 
     Optional<CommittedRecords> of(PartitionId id) {
@@ -47,6 +64,7 @@ final class ClusterChecks {
     }
 
     void changed(PartitionId id, PartitionRegistration now) {
+        of(id).ifPresent(records -> records.assigned(now));
         // Brokers remove records from these topics, so their clients check them.
         if (id.topic().contains(BackupModel.RENAMED)
                 || List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
@@ -60,8 +78,8 @@ final class ClusterChecks {
         if (!committed.containsKey(id)) {
             committed.put(id, new CommittedRecords(id, cluster));
             cluster.clients().begin(committed.get(id));
+            committed.get(id).assigned(now);
         }
-        committed.get(id).assigned(now);
     }
 
     /** The earlier partitions of this name. */
@@ -99,31 +117,50 @@ final class ClusterChecks {
         }
     }
 
-    /** Runs a fault that may destroy records on the host's disk. */
+    /** Runs a fault that may damage any log on the host's disk, unless the run {@link Excuses#spareLastCopies spares} one. */
     void harm(SimulatedHost host, String what, Runnable fault) {
-        host.applyJournals();
-        countLosses(host, what, fault);
+        harm(host, withKeyed(), what, fault);
     }
 
-    /** Like {@link #harm}, for a fault that takes care of the journals itself. */
-    void countLosses(SimulatedHost host, String what, Runnable fault) {
-        cluster.log().trace("node " + host.id + " suffers " + what);
-        checkKept();
-        List<CommittedRecords> all = all();
-        List<Long> before = all.stream().map(records -> records.intactTo(host)).toList();
-        // A leader may still commit records that the host has reported, and loses now.
-        List<Long> bytes = all.stream().map(records -> records.bytesOn(host)).toList();
-        fault.run();
-        for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).intactTo(host) < before.get(i) || all.get(i).bytesOn(host) < bytes.get(i)) {
-                all.get(i).accepted.shortened();
-            }
-            all.get(i).countSurvivors();
+    /** Runs a fault that may damage these logs, unless the run spares one of them. */
+    void harm(SimulatedHost host, List<CommittedRecords> logs, String what, Runnable fault) {
+        if (!isSpared(host, logs)) {
+            host.applyJournals();
+            countLosses(host, Harm.DAMAGE, what, fault);
         }
     }
 
+    boolean isSpared(SimulatedHost host, List<CommittedRecords> logs) {
+        return cluster.excuses().sparesLastCopies()
+                && logs.stream()
+                        .anyMatch(records -> !records.copies.onlyOn(host).isEmpty());
+    }
+
+    /** Like {@link #harm}, for a fault that takes care of the journals itself, and always strikes. */
+    void countLosses(SimulatedHost host, Harm harm, String what, Runnable fault) {
+        cluster.log().trace("node " + host.id + " suffers " + what);
+        checkKept();
+        Map<StoredCopies, Set<OffsetAndEpoch>> before = new LinkedHashMap<>();
+        for (CommittedRecords records : committed.values()) {
+            before.put(records.copies, records.copies.placesOn(host));
+        }
+        fault.run();
+        before.forEach((copies, places) -> copies.afterFault(host, harm, places));
+    }
+
+    /** The segments that the run spares in a power failure. A batch that must be on the disk already gets no such help. */
+    List<Path> sparedSegments(SimulatedHost host) {
+        return committed.values().stream()
+                .filter(records -> cluster.excuses().sparesLastCopies()
+                        && records.copies.onlyOn(host).stream()
+                                .anyMatch(batch ->
+                                        records.accepted.forFault(batch).isPresent()))
+                .flatMap(records -> records.files.segmentsOn(host).stream())
+                .toList();
+    }
+
     private void checkKept() {
-        touched.forEach(CommittedRecords::checkKept);
+        touched.forEach(records -> records.copies.check());
         touched.clear();
     }
 

@@ -1,19 +1,22 @@
 package io.ottla.broker.node.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.ottla.broker.api.Records;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The clients of a simulated cluster. They remember the answers that they got, and {@link #check} compares these with
@@ -34,8 +37,8 @@ final class ClusterClients {
     /** The partitions that transactions write to. */
     private List<PartitionId> ledger = List.of();
 
-    /** True once records of transactions are lost. Transactions may then be half done. */
-    private boolean areTransactionsTorn;
+    /** By partition, the step that replaces the clients which keep their state in it. */
+    private final Map<PartitionId, Runnable> replacements = new HashMap<>();
 
     private boolean writing = true;
     private int addresses;
@@ -101,6 +104,10 @@ final class ClusterClients {
     /** Starts the clients of a partition. */
     void begin(CommittedRecords records) {
         readAgain(records);
+        beginWriters(records);
+    }
+
+    private void beginWriters(CommittedRecords records) {
         if (records.id.topic().equals(PLAIN) && !isReadOnly(records.id)) {
             writers.add(new SimulatedWriter(cluster, records.id));
             writers.add(new SimulatedWriter(cluster, records.id));
@@ -116,7 +123,7 @@ final class ClusterClients {
     /** Replaces the partition's consumer by one that reads from the beginning. */
     void readAgain(CommittedRecords records) {
         forget(records.id);
-        if (!records.isBeyondRepair()) {
+        if (!records.history.isCleaned()) {
             readers.put(records.id, new SimulatedReader(cluster, records.id, records));
         }
     }
@@ -130,10 +137,23 @@ final class ClusterClients {
      */
     void coordinate(PartitionId offsets, PartitionId states, List<PartitionId> written) {
         ledger = written;
-        for (String id : List.of("a", "b")) {
-            writers.add(new TransactionalWriter(cluster, id, states, ledger, transactions));
-        }
+        beginTransactions(states, "");
         writers.add(new OffsetCommitter(cluster, "group", offsets, ledger.getFirst()));
+        Stream.concat(Stream.of(states), written.stream())
+                .forEach(id -> replacements.put(id, () -> {
+                    end(TransactionalWriter.class::isInstance);
+                    beginTransactions(states, "-" + addresses);
+                }));
+        replacements.put(offsets, () -> {
+            end(OffsetCommitter.class::isInstance);
+            writers.add(new OffsetCommitter(cluster, "group-" + addresses, offsets, ledger.getFirst()));
+        });
+    }
+
+    private void beginTransactions(PartitionId states, String suffix) {
+        for (String id : List.of("a", "b")) {
+            writers.add(new TransactionalWriter(cluster, id + suffix, states, ledger, transactions));
+        }
     }
 
     void writeKeys(PartitionId partition) {
@@ -148,12 +168,12 @@ final class ClusterClients {
 
     /** Ends all writers for good, even within a transaction. Others may follow. */
     void endWriters() {
-        writers.forEach(SimulatedClient::end);
-        writers.clear();
+        end(any -> true);
     }
 
-    boolean areKeysEqual() {
-        return writers.stream().allMatch(writer -> !(writer instanceof KeyedWriter keyed) || keyed.areReplicasEqual());
+    private void end(Predicate<SimulatedClient> which) {
+        writers.stream().filter(which).forEach(SimulatedClient::end);
+        writers.removeIf(which);
     }
 
     /** Ends the reader of a partition. The writers of a deleted topic go on until {@link #progress} removes them. */
@@ -161,30 +181,12 @@ final class ClusterClients {
         Optional.ofNullable(readers.remove(partition)).ifPresent(SimulatedClient::end);
     }
 
-    /** Runs {@code loss}, which shortens the partition's history, and replaces the clients that rely on that history. */
-    void lose(CommittedRecords records, Runnable loss) {
+    /** Checks the writers whose state a partition may have lost, and starts new ones in their place. */
+    void replaceWriters(CommittedRecords records) {
         checkWriters(records);
-        loss.run();
-        areTransactionsTorn |= ledger.contains(records.id) || records.id.topic().equals("__transaction_state");
-        for (SimulatedClient writer : List.copyOf(writers)) {
-            if (writer instanceof TransactionalWriter
-                    ? areTransactionsTorn
-                    : writer.target().equals(records.id)) {
-                writer.end();
-                writers.remove(writer);
-            }
-        }
-        forget(records.id);
-        if (!records.isBeyondRepair()) {
-            begin(records);
-        }
-    }
-
-    /** A coordinator whose log is damaged on all replicas stays loading. */
-    boolean mayStayOpen(PartitionId partition) {
-        return ledger.contains(partition)
-                && cluster.checks().all().stream()
-                        .anyMatch(log -> log.id.topic().equals("__transaction_state") && log.isBeyondRepair());
+        end(writer -> writer instanceof SimulatedWriter && writer.target().equals(records.id));
+        beginWriters(records);
+        replacements.getOrDefault(records.id, () -> {}).run();
     }
 
     void step() {
@@ -210,9 +212,7 @@ final class ClusterClients {
     }
 
     boolean hasReadTo(PartitionId partition, long end) {
-        return !readers.containsKey(partition)
-                || mayStayOpen(partition)
-                || readers.get(partition).position() >= end;
+        return !readers.containsKey(partition) || readers.get(partition).position() >= end;
     }
 
     private void checkWriters(CommittedRecords records) {
@@ -226,17 +226,31 @@ final class ClusterClients {
     /** Checks that the logs agree with the answers that the clients got. Called after {@link #stopWriting}. */
     void check(List<CommittedRecords> logs) {
         Map<PartitionId, Map<Long, ByteBuffer>> ofLedger = new LinkedHashMap<>();
+        TornTransactions torn = new TornTransactions(logs);
         for (CommittedRecords records : logs) {
             checkWriters(records);
-            if (!mayStayOpen(records.id)) {
-                assertThat(readers.get(records.id).consumed())
-                        .as("batches that a consumer of %s got", records.id)
-                        .isEqualTo(TransactionHistory.committed(records.batches()));
-            }
-            if (ledger.contains(records.id) && !mayStayOpen(records.id)) {
+            checkReader(records, torn);
+            if (ledger.contains(records.id)) {
                 ofLedger.put(records.id, records.batches());
             }
         }
-        transactions.check(ofLedger, areTransactionsTorn);
+        transactions.check(ofLedger, torn, cluster.excuses());
+    }
+
+    private void checkReader(CommittedRecords records, TornTransactions torn) {
+        Set<Long> consumed = new HashSet<>(readers.get(records.id).consumed());
+        Set<Long> committed = new HashSet<>(TransactionHistory.committed(records.batches()));
+        for (long offset : records.history.due()) {
+            if (consumed.contains(offset) != committed.contains(offset)) {
+                if (!torn.isMixed(records.id, records.history.at(offset))) {
+                    throw records.failure(
+                            committed.contains(offset)
+                                    ? "a consumer has missed a committed batch"
+                                    : "a consumer got an aborted batch",
+                            offset);
+                }
+                cluster.excuses().use(Excuse.TORN_TRANSACTION, "the outcome of " + records.id + " at " + offset);
+            }
+        }
     }
 }

@@ -111,7 +111,7 @@ final class ClusterFaults {
         onPartition(2, elections::electForAMoment);
         onPartition(1, elections::reassign);
         onPartition(1, this::failAtOnce);
-        if (severity == Severity.DESTRUCTIVE) {
+        if (cluster.excuses().allows(Excuse.FORCED_ELECTION)) {
             add(1, () -> elections.electByHand(cluster.hosts()));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -12,28 +13,44 @@ import org.junit.jupiter.api.Test;
 class ClusterSimulationTest {
     private static final int STORM_STEPS = 400;
 
+    /** The faults of these runs may destroy all copies of a record. Those of the others leave one. */
+    private static final int LOSSY_ONE_IN = 3;
+
     @Test
     @Seeded(250)
     void acknowledgedRecordsSurviveAllFaults(Seeds seeds) {
-        seeds.forEach(ClusterSimulationTest::run);
+        try (ExcuseTally tally = new ExcuseTally()) {
+            seeds.forEach(seed -> run(seed, tally::add));
+            if (seeds.areMany()) {
+                assertThat(tally.unexcusedShare())
+                        .as("the share of seeds without an excuse")
+                        .isGreaterThanOrEqualTo(0.8);
+            }
+        }
     }
 
     @Test
     void aSeedRepeatsItsRun() {
-        assertThat(run(1)).isEqualTo(run(1));
+        assertThat(run(1, excuses -> {})).isEqualTo(run(1, excuses -> {}));
     }
 
     /** Returns a number that depends on the whole course of the run. */
-    static long run(long seed) {
+    static long run(long seed, Consumer<Excuses> whenPassed) {
         RandomGenerator random = new SplittableRandom(seed);
         Pace pace = seed % 2 == 0 ? Pace.USUAL : Pace.HURRIED;
         try (SimulatedCluster cluster = new SimulatedCluster(ClusterPlan.random(pace, random), random)) {
+            if (seed % LOSSY_ONE_IN == 0) {
+                cluster.excuses().allowLosses();
+            } else {
+                cluster.excuses().spareLastCopies();
+            }
             cluster.found();
             switch (pace) {
                 case USUAL -> new Accidents(cluster).causeAny();
                 case HURRIED -> storm(cluster);
             }
             new Healing(cluster).run();
+            whenPassed.accept(cluster.excuses());
             return random.nextLong();
         }
     }

@@ -7,6 +7,7 @@ import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.RecordBatch;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -36,12 +37,13 @@ class DamageEverywhereTest {
                     cluster.running().stream().map(node -> node.partition(id)).toList();
             PartitionLog any = replicas.getFirst().log();
             long endOffset = any.logEndOffset();
-            // The usual checks know no log that goes on after a lost batch.
-            cluster.checks().all().forEach(CommittedRecords::giveUp);
+            cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
             for (SimulatedHost host : cluster.hosts()) {
-                host.files().flipBit(host.files().segmentsIn(any.folder()).getFirst(), 8L * RecordBatch.HEADER_SIZE);
+                cluster.checks().of(id).orElseThrow().spoil(host);
+                Path first = host.files().segmentsIn(any.folder()).getFirst();
+                cluster.checks()
+                        .harm(host, "a flipped bit", () -> host.files().flipBit(first, 8L * RecordBatch.HEADER_SIZE));
             }
-
             cluster.network().advance(120_000);
             assertThat(replicas)
                     .allMatch(one -> one.log().health().isDamaged() && one.log().logEndOffset() == endOffset);

@@ -48,7 +48,8 @@ final class DiskFaults {
             case 3 ->
                 inAnyLog(
                         host,
-                        (records, segments) -> delete(host, segments.getFirst().getParent()));
+                        (records, segments) -> delete(
+                                host, List.of(records), segments.getFirst().getParent()));
             case 4 -> inAnyLog(host, (records, segments) -> deleteSegment(host, records, cluster.anyOf(segments)));
             case 5 -> {
                 host.losePower();
@@ -60,8 +61,11 @@ final class DiskFaults {
 
     /** Cuts the power, and deletes a file of a journal or flips a bit near the start of one of its pages. */
     void damageJournal(SimulatedHost host) {
+        if (cluster.checks().isSpared(host, cluster.checks().withKeyed())) {
+            return;
+        }
         cluster.log().expectFindings();
-        cluster.checks().all().forEach(records -> records.spoil(host));
+        cluster.checks().withKeyed().forEach(records -> records.spoil(host));
         withHoles.add(host);
         host.losePower(files -> {
             if (!host.journalFiles().isEmpty()) {
@@ -77,33 +81,33 @@ final class DiskFaults {
         });
     }
 
-    private void harm(SimulatedHost host, String what, Runnable fault) {
+    private void harm(SimulatedHost host, List<CommittedRecords> logs, String what, Runnable fault) {
         cluster.log().expectFindings();
-        cluster.checks().harm(host, what, fault);
+        cluster.checks().harm(host, logs, what, fault);
     }
 
     private void inAnyLog(SimulatedHost host, BiConsumer<CommittedRecords, List<Path>> fault) {
         if (!cluster.checks().all().isEmpty()) {
             // Faults of several replicas should often meet in one partition.
-            List<CommittedRecords> all = cluster.checks().all();
+            List<CommittedRecords> all = cluster.checks().withKeyed();
             CommittedRecords records =
                     all.get((random.nextInt(3) == 0 ? random.nextInt(all.size()) : favourite) % all.size());
             cluster.plan().logDirs().stream()
                     .map(dir -> host.files().segmentsIn(dir.resolve(records.id.folderName())))
-                    .filter(segments -> !segments.isEmpty())
+                    .filter(segments -> !segments.isEmpty() && !cluster.checks().isSpared(host, List.of(records)))
                     .findFirst()
                     .ifPresent(segments -> fault.accept(records, segments));
         }
     }
 
-    private void delete(SimulatedHost host, Path path) {
-        harm(host, "the loss of " + path, () -> host.files().delete(path));
+    private void delete(SimulatedHost host, List<CommittedRecords> logs, Path path) {
+        harm(host, logs, "the loss of " + path, () -> host.files().delete(path));
     }
 
     private void deleteSegment(SimulatedHost host, CommittedRecords records, Path segment) {
         records.spoil(host);
         withHoles.add(host);
-        delete(host, segment);
+        delete(host, List.of(records), segment);
     }
 
     /** Deletes an index, a checkpoint or the like. A node refuses to start without its ids or its metadata log. */
@@ -117,7 +121,7 @@ final class DiskFaults {
         if (!files.isEmpty()) {
             Path file = cluster.anyOf(files);
             if (file.endsWith("ottla-ledger") ? !withHoles.contains(host) : !isIdOfReplaceableTopic(file)) {
-                delete(host, file);
+                delete(host, List.of(), file);
             }
         }
     }
@@ -136,6 +140,7 @@ final class DiskFaults {
             int left = random.nextInt(bytes.length + 1);
             harm(
                     host,
+                    List.of(records),
                     "a cut of " + segments.getLast() + " to " + left + " bytes",
                     () -> host.files().write(segments.getLast(), Arrays.copyOf(bytes, left)));
         });
@@ -163,6 +168,7 @@ final class DiskFaults {
                 records.spoil(host);
                 harm(
                         host,
+                        List.of(records),
                         "a flip of bit %d of byte %d at offset %d in %s"
                                 .formatted(bit % Byte.SIZE, bit / Byte.SIZE, batch.baseOffset(), segment),
                         () -> host.files().flipBit(segment, (long) Byte.SIZE * batch.position() + bit));
@@ -177,6 +183,10 @@ final class DiskFaults {
     private boolean canBeNoticed(CommittedRecords records, List<RecordBatch> log, RecordBatch batch, int bit) {
         if (bit >= Byte.SIZE * BEFORE_CRC_BYTES) {
             return true;
+        }
+        if (records.history.isCleaned() && (bit < Long.SIZE || bit / Byte.SIZE == EPOCH_LOW_BYTE)) {
+            // The offset may land in a gap, and compaction may remove the neighbours.
+            return false;
         }
         int at = log.stream().map(RecordBatch::bytes).toList().indexOf(batch.bytes());
         List<RecordBatch> near = log.subList(Math.max(0, at - 1), Math.min(log.size(), at + 2));
@@ -205,8 +215,9 @@ final class DiskFaults {
     void empty(SimulatedHost host) {
         if (otherHolders(host) > 0) {
             backups.remove(host);
-            harm(host, "an empty disk", () -> {
+            harm(host, cluster.checks().withKeyed(), "an empty disk", () -> {
                 host.files().in(StoredFiles.ROOT).forEach(host.files()::delete);
+                cluster.excuses().noteStep("format");
                 host.format();
             });
         }
@@ -223,26 +234,32 @@ final class DiskFaults {
     }
 
     /**
-     * Puts the last snapshot back, after a reboot. Raft cannot tell that a voter has gone back in time. So the metadata
-     * log goes back only where the other voters have all of it, and no vote is under way.
+     * Puts the last snapshot back, after a reboot. Raft cannot tell that a voter has gone back in time. So the operator
+     * follows docs/recovery.md#a-volume-is-rolled-back, unless the other voters have all metadata and no vote is under
+     * way. The last copy of the metadata stays.
      */
     void restore(SimulatedHost host) {
         Map<Path, byte[]> backup = backups.remove(host);
         if (backup == null) {
             return;
         }
-        boolean isWhole = host.id > ClusterPlan.VOTERS
+        boolean isWhole = otherHolders(host) > 0;
+        boolean isHarmless = host.id > ClusterPlan.VOTERS
                 || (cluster.plan().pace() == Pace.USUAL && otherHolders(host) == ClusterPlan.VOTERS - 1);
         Predicate<Path> goesBack =
                 path -> isWhole || !path.startsWith(cluster.plan().metadataLog());
         host.losePower();
         StoredFiles files = host.files();
-        harm(host, isWhole ? "an old disk" : "old logs", () -> {
+        harm(host, cluster.checks().withKeyed(), isWhole ? "an old disk" : "old logs", () -> {
             files.in(StoredFiles.ROOT).stream()
                     .flatMap(dir -> files.in(dir).stream())
                     .filter(goesBack)
                     .forEach(files::delete);
             backup.keySet().stream().filter(goesBack).forEach(file -> files.write(file, backup.get(file)));
+            if (isWhole && !isHarmless) {
+                cluster.excuses().noteStep("repair rolled-back");
+                files.in(StoredFiles.ROOT).forEach(files::markRolledBack);
+            }
         });
     }
 }

@@ -28,7 +28,7 @@ class DurableSimulationTest {
                 cluster.found();
                 for (int left = cluster.random().nextInt(1, 4); left > 0; left--) {
                     write(cluster);
-                    assertThat(lostByPowerFailure(cluster, left == 1)).isZero();
+                    failPower(cluster, left == 1);
                 }
                 new Healing(cluster).run();
             }
@@ -41,7 +41,9 @@ class DurableSimulationTest {
                     try (SimulatedCluster cluster = clusterOf(seed)) {
                         cluster.found();
                         write(cluster);
-                        return lostByPowerFailure(cluster, false) > 0;
+                        cluster.excuses().allow(Excuse.NEVER_FLUSHED);
+                        failPower(cluster, false);
+                        return !cluster.excuses().uses().isEmpty();
                     }
                 }))
                 .isTrue();
@@ -73,17 +75,10 @@ class DurableSimulationTest {
         cluster.run(random.nextInt(200));
     }
 
-    /** The history forgets the records that no disk has any more. */
-    private static long lostByPowerFailure(SimulatedCluster cluster, boolean mayDamageJournal) {
-        long before = committed(cluster);
+    private static void failPower(SimulatedCluster cluster, boolean mayDamageJournal) {
         cluster.hosts().forEach(SimulatedHost::losePower);
         if (mayDamageJournal && cluster.random().nextBoolean()) {
             new DiskFaults(cluster).damageJournal(cluster.anyOf(cluster.hosts()));
         }
-        return before - committed(cluster);
-    }
-
-    private static long committed(SimulatedCluster cluster) {
-        return cluster.checks().all().stream().mapToLong(CommittedRecords::end).sum();
     }
 }

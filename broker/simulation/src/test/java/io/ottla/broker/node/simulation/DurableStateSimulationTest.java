@@ -52,6 +52,7 @@ class DurableStateSimulationTest {
     void withoutTheSettingThatTopicLosesSchemas() {
         assertThat(LongStream.rangeClosed(1, 10).allMatch(seed -> {
                     try (SimulatedCluster cluster = founded(seed)) {
+                        cluster.excuses().allow(Excuse.NEVER_FLUSHED);
                         return keepsSchemas(withPlainTopic(cluster));
                     }
                 }))
@@ -63,6 +64,8 @@ class DurableStateSimulationTest {
     void theRegistrysOwnTopicNeedsNoSetting(Seeds seeds) {
         seeds.forEach(seed -> {
             try (SimulatedCluster cluster = founded(seed)) {
+                // The plain topic is not flushed.
+                cluster.excuses().allow(Excuse.NEVER_FLUSHED);
                 assertThat(keepsSchemas(new SimulatedRegistry(cluster))).isTrue();
             }
         });

@@ -56,6 +56,7 @@ record ElectionFaults(SimulatedCluster cluster) {
             PartitionRegistration now = cluster.metadata().of(id);
             if (!now.hasLeader()) {
                 cluster.checks().of(id).ifPresent(records -> records.accepted.mayLeaveOut(away, now.leaderEpoch()));
+                cluster.excuses().noteStep("kafka-leader-election");
                 cluster.operator().elect(ElectLeaders.Kind.UNCLEAN, id);
             }
         }

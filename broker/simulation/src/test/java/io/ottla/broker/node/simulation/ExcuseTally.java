@@ -2,17 +2,20 @@ package io.ottla.broker.node.simulation;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Sums up the {@link Excuses} of a sweep, and prints them at its end. */
 final class ExcuseTally implements AutoCloseable {
     private final Map<Excuse, Integer> uses = new EnumMap<>(Excuse.class);
     private final Map<Excuse, Integer> users = new EnumMap<>(Excuse.class);
+    private final Map<String, Integer> steps = new TreeMap<>();
     private int seeds;
     private int unexcused;
 
     /** Adds a run that has passed. */
     void add(Excuses run) {
         seeds++;
+        run.steps().forEach(command -> steps.merge(command, 1, Integer::sum));
         unexcused += run.uses().isEmpty() ? 1 : 0;
         run.uses().forEach((excuse, count) -> {
             uses.merge(excuse, count, Integer::sum);
@@ -33,5 +36,6 @@ final class ExcuseTally implements AutoCloseable {
                     "  %-28s %5d uses in %4d seeds%n",
                     excuse, uses.getOrDefault(excuse, 0), users.getOrDefault(excuse, 0));
         }
+        System.out.println("  commands of the operator: " + steps);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -13,12 +14,39 @@ final class Excuses {
     private final Set<Excuse> allowed = EnumSet.noneOf(Excuse.class);
     private final Map<Excuse, Integer> uses = new EnumMap<>(Excuse.class);
 
+    private final List<String> steps = new ArrayList<>();
+    private boolean sparesLastCopies;
+
     Excuses(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
 
     void allow(Excuse... excuses) {
         allowed.addAll(List.of(excuses));
+    }
+
+    /** Allows the losses that follow if faults take the last copy of a batch. With fsync, only damage can do that. */
+    void allowLosses() {
+        allow(Excuse.LAST_COPY_DAMAGED, Excuse.OPERATOR_GIVES_UP, Excuse.TORN_TRANSACTION, Excuse.BLIND_ELECTION);
+        if (!cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
+            allow(Excuse.NEVER_FLUSHED, Excuse.FORCED_ELECTION);
+        }
+    }
+
+    /**
+     * Keeps the faults from causing a loss that would need an excuse. Damage passes over a log that has the last safe copy
+     * of a batch, and the kernel happens to write such a log back just before a power failure.
+     */
+    void spareLastCopies() {
+        sparesLastCopies = true;
+        if (!cluster.plan().comparesLogs()) {
+            // A copy is of no use to an election that does not look at it.
+            allow(Excuse.BLIND_ELECTION, Excuse.TORN_TRANSACTION);
+        }
+    }
+
+    boolean sparesLastCopies() {
+        return sparesLastCopies;
     }
 
     boolean allows(Excuse excuse) {
@@ -37,6 +65,16 @@ final class Excuses {
         }
         cluster.log().trace("excused as " + excuse + ": " + what);
         uses.merge(excuse, 1, Integer::sum);
+    }
+
+    /** Counts a command that the manual demands of the operator after a fault. It excuses nothing. */
+    void noteStep(String command) {
+        cluster.log().trace("the operator runs " + command);
+        steps.add(command);
+    }
+
+    List<String> steps() {
+        return List.copyOf(steps);
     }
 
     Map<Excuse, Integer> uses() {

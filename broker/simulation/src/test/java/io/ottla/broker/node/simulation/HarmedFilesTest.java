@@ -43,7 +43,7 @@ class HarmedFilesTest {
                 cluster.log().expectFindings();
                 hosts.forEach(records::spoil);
                 test.run();
-                records.checkKept();
+                records.copies.check();
             }
         });
     }
@@ -99,7 +99,10 @@ class HarmedFilesTest {
             long start = best.files().batches(segments(best).get(1)).getFirst().baseOffset();
             long end = records.end();
             hosts.forEach(SimulatedHost::kill);
+            cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
+            cluster.clients().forget(records.id);
             for (SimulatedHost host : hosts) {
+                records.spoil(host);
                 List<Path> oldest = segments(host).subList(0, host == best ? 1 : 2);
                 cluster.checks().harm(host, "the loss of " + oldest, () -> oldest.forEach(host.files()::delete));
             }
@@ -123,12 +126,17 @@ class HarmedFilesTest {
             hosts.forEach(SimulatedHost::kill);
             hosts.forEach(SimulatedHost::start);
             cluster.run(5_000);
-            hosts.forEach(host -> segments(host).subList(0, 2).forEach(host.files()::delete));
+            cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
+            for (SimulatedHost host : hosts) {
+                List<Path> oldest = segments(host).subList(0, 2);
+                records.spoil(host);
+                cluster.checks().harm(host, "the loss of " + oldest, () -> oldest.forEach(host.files()::delete));
+            }
             cluster.clients().readAgain(records);
 
             cluster.runUntil(
                     "the log begins later", 20_000, () -> logs().stream().anyMatch(log -> log.logStartOffset() > 0));
-            records.countSurvivors();
+            cluster.clients().forget(records.id);
             cluster.run(5_000);
             assertThat(logs())
                     .hasSameSizeAs(hosts)

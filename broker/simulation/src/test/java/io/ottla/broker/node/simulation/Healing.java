@@ -2,7 +2,6 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.PartitionRegistration;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -13,9 +12,6 @@ import java.util.stream.Stream;
  */
 record Healing(SimulatedCluster cluster) {
     private static final int PATIENCE_MS = 60_000;
-
-    /** Replicas that are all damaged take turns, with growing pauses. */
-    private static final int REPAIR_PATIENCE_MS = 600_000;
 
     void run() {
         cluster.network().heal();
@@ -29,20 +25,25 @@ record Healing(SimulatedCluster cluster) {
         until("all replicas are in sync", forAll(this::isInSync));
         cluster.clients().stopWriting();
         until("all logs are equal and fully read", forAll(this::isFinished));
-        cluster.clients().check(repairable());
-        repairable().forEach(cluster.clients()::readAgain);
+        cluster.clients().check(cluster.checks().all());
+        cluster.checks().all().forEach(cluster.clients()::readAgain);
         until(
                 "all damage is repaired",
-                REPAIR_PATIENCE_MS,
+                Runbook.REPAIR_PATIENCE_MS,
                 forAll(records -> isFinished(records) && isIntact(records)));
-        cluster.clients().check(repairable());
-        cluster.checks().all().forEach(CommittedRecords::checkKept);
+        cluster.clients().check(cluster.checks().all());
+        for (CommittedRecords records : cluster.checks().withKeyed()) {
+            records.copies.check();
+            if (records.history.isCleaned()) {
+                replicas(records).forEach(host -> KeyedWriter.checkKeys(records, host));
+            }
+        }
         until(
                 "the metrics show the cut records",
                 forAll(records -> replicas(records)
-                        .filter(records::areCutOn)
+                        .filter(records.copies::areCutOn)
                         .allMatch(host -> host.process().orElseThrow().shows("cut_records"))));
-        until("all replicas have the same keys", cluster.clients()::areKeysEqual);
+
         cluster.metadata().compareLogs();
     }
 
@@ -52,20 +53,14 @@ record Healing(SimulatedCluster cluster) {
 
     /** Meanwhile, a supervisor starts each node that has ended. */
     private void until(String what, int patienceMs, BooleanSupplier condition) {
-        cluster.runUntil(what, patienceMs, () -> {
+        new Runbook(cluster).await(what, patienceMs, () -> {
             cluster.hosts().forEach(SimulatedHost::start);
             return condition.getAsBoolean();
         });
     }
 
-    private List<CommittedRecords> repairable() {
-        return cluster.checks().all().stream()
-                .filter(records -> !records.isBeyondRepair())
-                .toList();
-    }
-
     private BooleanSupplier forAll(Predicate<CommittedRecords> condition) {
-        return () -> repairable().stream().allMatch(condition);
+        return () -> cluster.checks().withKeyed().stream().allMatch(condition);
     }
 
     private Stream<SimulatedHost> replicas(CommittedRecords records) {
@@ -97,13 +92,14 @@ record Healing(SimulatedCluster cluster) {
                         .allMatch(host -> host.process()
                                 .map(node -> node.partition(records.id))
                                 .map(Partition::log)
-                                .filter(log -> log.logEndOffset() == end
-                                        && (log.lastStableOffset() == end
-                                                || cluster.clients().mayStayOpen(records.id)))
+                                .filter(log -> log.logEndOffset() == end && log.lastStableOffset() == end)
                                 .isPresent());
     }
 
     private boolean isIntact(CommittedRecords records) {
-        return replicas(records).allMatch(host -> records.intactTo(host) == records.end());
+        return replicas(records)
+                .allMatch(host -> !records.logOn(host).orElseThrow().health().isDamaged()
+                        && records.intactTo(host) == records.end()
+                        && records.files.areIntactOn(host));
     }
 }

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.data.partition.Partition;
-import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
@@ -16,17 +13,16 @@ import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Writes new values for a few keys, to a topic that compaction or retention keeps short. Such a log has gaps and a
- * moving start, which no node may take for damage. It has no {@link CommittedRecords}.
+ * moving start, which no node may take for damage. Some keys are never written again.
  *
  * <p>Every other record is for a passing key, which is written once and deleted a little later. A replica that misses
  * the tombstone keeps such a key for good.
@@ -37,6 +33,8 @@ final class KeyedWriter extends SimulatedClient {
             Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1", "delete.retention.ms", "200"));
     static final List<Map<String, String>> CONFIGS = List.of(COMPACTED, Map.of("retention.bytes", "2000"));
     private static final int KEYS = 3;
+    private static final int KEPT_KEYS = 12;
+    private static final int KEPT_ONE_IN = 10;
     private static final int VALUE_BYTES = 300;
 
     private final PartitionId partition;
@@ -56,7 +54,10 @@ final class KeyedWriter extends SimulatedClient {
     void send(SimulatedProcess to, long request) {
         written++;
         boolean deletes = written % 4 == 3;
-        String key = written % 2 == 0 ? "lasting " + written % KEYS : "passing " + (written / 4 - (deletes ? 2 : 0));
+        String lasting = written % KEPT_ONE_IN == 2 && written < KEPT_ONE_IN * KEPT_KEYS
+                ? "kept " + written
+                : "lasting " + written % KEYS;
+        String key = written % 2 == 0 ? lasting : "passing " + (written / 4 - (deletes ? 2 : 0));
         BatchBuilder batch = new BatchBuilder()
                 .append(cluster.network().nowMs(), Records.bytes(key), deletes ? null : new byte[VALUE_BYTES]);
         ProduceRequest produce = Requests.produceRequest(-1, "", partition.partition(), Records.records(batch));
@@ -79,31 +80,22 @@ final class KeyedWriter extends SimulatedClient {
                 }));
     }
 
-    /** True if all replicas are in sync and undamaged, and agree on the value of each key and on open transactions. */
-    boolean areReplicasEqual() {
-        PartitionRegistration now = cluster.metadata().of(partition);
-        Map<SimulatedHost, PartitionLog> logs = new LinkedHashMap<>();
-        for (int replica :
-                now.replicas().filter(id -> !cluster.host(id).isGone()).toList()) {
-            Optional<PartitionLog> log = cluster.running(replica)
-                    .map(node -> node.partition(partition))
-                    .map(Partition::log);
-            if (log.isEmpty() || log.get().health().isDamaged() || !now.isr().contains(replica)) {
-                return false;
+    /** Checks that a replica has the latest value of each key, and no deleted key. Leaves out keys whose latest record is lost. */
+    static void checkKeys(CommittedRecords records, SimulatedHost host) {
+        long start = records.logOn(host).orElseThrow().logStartOffset();
+        Map<String, Long> values =
+                values(records.files.batchesOn(host).sorted(Comparator.comparingLong(RecordBatch::baseOffset)), start);
+        records.history.latestOfKey().forEach((key, latest) -> {
+            long offset = latest.baseOffset();
+            boolean isRight = isTombstone(latest) || offset < start
+                    ? !values.containsKey(key)
+                    : values.getOrDefault(key, -1L) == offset;
+            if (!isRight
+                    && records.history.isInLine(latest)
+                    && !records.history.lost().contains(offset)) {
+                throw records.failure("node " + host.id + " has the offset " + values.get(key) + " for " + key, offset);
             }
-            logs.put(cluster.host(replica), log.get());
-        }
-        long start = logs.values().stream()
-                .mapToLong(PartitionLog::logStartOffset)
-                .max()
-                .orElseThrow();
-        return logs.keySet().stream()
-                        .map(host -> List.of(
-                                values(host.files(), logs.get(host).folder(), start),
-                                logs.get(host).lastStableOffset()))
-                        .distinct()
-                        .count()
-                == 1;
+        });
     }
 
     /** The offset of each key's value in a log. Records of transactions do not count. */

@@ -25,7 +25,7 @@ final class LongAbsence {
     /** Ends, freezes or restores the node, and may kill any node during its return. */
     static void strike(SimulatedCluster cluster, SimulatedHost host) {
         if (!cluster.plan().has(ClusterPlan.Trait.SHORT_TOPIC)) {
-            cluster.clients().writeKeys(cluster.create(KeyedWriter.TOPIC, 1).getFirst());
+            cluster.createKeyed();
         }
         ScriptedPartition partition = new ScriptedPartition(cluster);
         LongAbsence absence = new LongAbsence(partition, host.id);

@@ -25,13 +25,18 @@ record LostEnds(SimulatedCluster cluster) {
     void cut(PartitionId id, long fromOffset) {
         cluster.log().expectFindings();
         for (SimulatedHost host : cluster.hosts()) {
-            cluster.checks().harm(host, "the loss of " + id + " from offset " + fromOffset, () -> {
-                for (Path dir : cluster.plan().logDirs()) {
-                    host.files()
-                            .segmentsIn(dir.resolve(id.folderName()))
-                            .forEach(segment -> cut(host.files(), segment, fromOffset));
-                }
-            });
+            cluster.checks()
+                    .harm(
+                            host,
+                            cluster.checks().of(id).stream().toList(),
+                            "the loss of " + id + " from offset " + fromOffset,
+                            () -> {
+                                for (Path dir : cluster.plan().logDirs()) {
+                                    host.files()
+                                            .segmentsIn(dir.resolve(id.folderName()))
+                                            .forEach(segment -> cut(host.files(), segment, fromOffset));
+                                }
+                            });
         }
     }
 

@@ -64,6 +64,8 @@ class MirrorSimulationTest {
             try (SimulatedSites both = new SimulatedSites(random)) {
                 sites = both;
                 sites.source.log().trace(course + ", source " + atSource + ", mirror " + atMirror);
+                allowLosses(sites.source, atSource);
+                allowLosses(sites.mirror, atMirror);
                 sites.found();
                 storm();
                 sites.heal();
@@ -79,12 +81,16 @@ class MirrorSimulationTest {
                             () -> promotion.orElseThrow().isOver());
                 }
                 sites.until("all brokers know of the promotion", sites::isPromotionKnown);
-                sites.mirror.checks().all().stream()
-                        .filter(records -> !records.isBeyondRepair())
-                        .forEach(sites.mirror.clients()::begin);
+                sites.mirror.checks().all().forEach(sites.mirror.clients()::begin);
                 new Healing(sites.mirror).run();
                 sites.check();
                 return isPlanned ? 1 : 0;
+            }
+        }
+
+        private static void allowLosses(SimulatedCluster site, ClusterFaults.Severity severity) {
+            if (severity == ClusterFaults.Severity.DESTRUCTIVE) {
+                site.excuses().allowLosses();
             }
         }
 
@@ -152,7 +158,7 @@ class MirrorSimulationTest {
                 return own.isPresent() && theirs.isPresent() && haveEqualKeys(own.get(), theirs.get());
             }
             CommittedRecords copy = sites.mirror.checks().of(id).orElseThrow();
-            return copy.isBeyondRepair() || !sites.history.knows(id.topic()) || sites.history.isEqual(copy, keys);
+            return copy.hasHadHoles() || !sites.history.knows(id.topic()) || sites.history.isEqual(copy, keys);
         }
 
         private record LedLog(SimulatedHost host, PartitionLog log) {}

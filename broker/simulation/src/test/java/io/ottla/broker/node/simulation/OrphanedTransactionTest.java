@@ -168,6 +168,7 @@ class OrphanedTransactionTest {
             }
         }
         script.cluster.hosts().forEach(SimulatedHost::losePower);
+        script.cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
         new LostEnds(script.cluster).cut(script.offsets, 1);
         script.failPower(script.debits, 1);
         assertThat(script.end(!commitsFirst)).isEqualTo(ErrorCode.NONE);

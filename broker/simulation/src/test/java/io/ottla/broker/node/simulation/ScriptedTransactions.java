@@ -218,6 +218,7 @@ final class ScriptedTransactions implements AutoCloseable {
     /** All nodes lose their power, and with it the records of one partition from an offset on. */
     void failPower(PartitionId id, long lostFromOffset) {
         cluster.hosts().forEach(SimulatedHost::losePower);
+        cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
         new LostEnds(cluster).cut(id, lostFromOffset);
         cluster.hosts().forEach(SimulatedHost::start);
     }

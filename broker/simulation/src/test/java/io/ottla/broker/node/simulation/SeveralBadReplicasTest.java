@@ -64,7 +64,12 @@ class SeveralBadReplicasTest {
             cluster.runUntil(
                     "the node has stopped", PATIENCE_MS, () -> host.process().isEmpty());
             records.spoil(host);
-            host.files().flipBit(segments(host).get(segmentOfEachNode[i]), Byte.SIZE * (RecordBatch.HEADER_SIZE + 9L));
+            Path segment = segments(host).get(segmentOfEachNode[i]);
+            cluster.checks()
+                    .harm(
+                            host,
+                            "a flipped bit",
+                            () -> host.files().flipBit(segment, Byte.SIZE * (RecordBatch.HEADER_SIZE + 9L)));
             host.start();
             cluster.runUntil("all are in sync", PATIENCE_MS, this::areInSync);
         }
@@ -126,6 +131,7 @@ class SeveralBadReplicasTest {
     @Seeded(2)
     void noLogIsCutForABatchThatAllHaveLost(Seeds seeds) {
         inClusters(seeds, () -> {
+            cluster.excuses().allow(Excuse.LAST_COPY_DAMAGED);
             damage(1, 1, 1);
             readFrom(hosts.getFirst());
             cluster.run(40_000);

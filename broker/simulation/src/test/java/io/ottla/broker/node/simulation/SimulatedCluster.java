@@ -65,7 +65,7 @@ final class SimulatedCluster implements AutoCloseable {
     void found() {
         start();
         if (plan.has(ClusterPlan.Trait.SHORT_TOPIC)) {
-            clients.writeKeys(create(KeyedWriter.TOPIC, 1).getFirst());
+            createKeyed();
         }
         create(ClusterClients.PLAIN, plan.has(ClusterPlan.Trait.SHORT_TOPIC) ? 1 : 2);
         if (plan.has(ClusterPlan.Trait.COORDINATORS)) {
@@ -74,6 +74,13 @@ final class SimulatedCluster implements AutoCloseable {
                     create("__transaction_state", 1).getFirst(),
                     create("ledger", 2));
         }
+    }
+
+    /** Creates the topic of the {@link KeyedWriter}, with its history and its writer. */
+    void createKeyed() {
+        PartitionId id = create(KeyedWriter.TOPIC, 1).getFirst();
+        checks.followKeys(id);
+        clients.writeKeys(id);
     }
 
     /** Formats and starts one more broker. */

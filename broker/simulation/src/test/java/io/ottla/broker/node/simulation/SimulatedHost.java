@@ -154,18 +154,23 @@ final class SimulatedHost {
 
     /** Ends the process without a word to its peers. The disk keeps what was forced, and a random part of the rest. */
     void losePower() {
-        losePower(files -> {});
+        losePower(Harm.POWER_FAILURE, files -> {});
     }
 
     /** @param damage changes the files before the journals are applied */
     void losePower(Consumer<StoredFiles> damage) {
+        losePower(Harm.DAMAGE, damage);
+    }
+
+    private void losePower(Harm harm, Consumer<StoredFiles> damage) {
         process.ifPresent(running -> {
             end(running);
             vanished = Optional.of(running);
         });
         brokerPort.fallSilent();
         quorumPort.fallSilent();
-        cluster.checks().countLosses(this, "a power failure", () -> {
+        cluster.checks().sparedSegments(this).forEach(files()::writeBack);
+        cluster.checks().countLosses(this, harm, "a power failure", () -> {
             takeBackUnapplied();
             SimulatedDisk left = disk.afterPowerLoss();
             disk = left;

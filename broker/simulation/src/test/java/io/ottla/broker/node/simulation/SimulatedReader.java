@@ -94,10 +94,7 @@ final class SimulatedReader extends SimulatedClient {
         }
         Set<Long> aborted = new HashSet<>();
         for (RecordBatch batch : Records.batches(data.records())) {
-            if (batch.baseOffset() != offset) {
-                throw new AssertionError("a reader gets the wrong offset without an error: " + batch.baseOffset()
-                        + " for " + offset + " of " + partition);
-            }
+            committed.skip("a reader", offset, batch.baseOffset());
             committed.take("a reader", batch);
             while (!toCome.isEmpty() && toCome.peek().firstOffset() <= batch.lastOffset()) {
                 aborted.add(toCome.remove().producerId());

@@ -59,10 +59,10 @@ final class SourceHistory {
                 hasLostRecords = true;
                 prefix = Prefix.EMPTY;
             }
-            if (records.isBeyondRepair()) {
+            if (records.hasHadHoles()) {
                 unknownTopics.add(records.id.topic());
             }
-            while (prefix.end() < records.end()) {
+            while (records.batches().containsKey(prefix.end())) {
                 prefix = prefix.and(records.batches().get(prefix.end()));
                 prefixes.computeIfAbsent(records.id, any -> new HashSet<>()).add(prefix.digest());
             }
@@ -85,7 +85,7 @@ final class SourceHistory {
         Prefix prefix = Optional.ofNullable(checked.get(copy))
                 .filter(last -> last.isIn(copy))
                 .orElse(Prefix.EMPTY);
-        while (prefix.end() < copy.end() && knows(copy.id.topic())) {
+        while (copy.batches().containsKey(prefix.end()) && knows(copy.id.topic())) {
             ByteBuffer bytes = copy.batches().get(prefix.end());
             if (RecordBatch.at(bytes, 0).partitionLeaderEpoch()
                     >= mirror.source().promotedEpoch()) {

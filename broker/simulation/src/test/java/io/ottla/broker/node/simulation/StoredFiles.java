@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.controller.driver.RolledBackVoter;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.dirs.StoppedFolder;
 import io.ottla.storage.disk.Disk;
@@ -92,6 +93,16 @@ record StoredFiles(SimulatedDisk disk) {
             try (DiskFile opened = disk.open(file, Disk.Mode.CREATE)) {
                 opened.truncate(0);
                 opened.write(0, ByteBuffer.wrap(bytes));
+            }
+            return file;
+        });
+        writeBack(file);
+    }
+
+    /** Brings a file and its name to the disk. */
+    void writeBack(Path file) {
+        unchecked(() -> {
+            try (DiskFile opened = disk.open(file, Disk.Mode.CREATE)) {
                 opened.force();
             }
             for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
@@ -123,6 +134,16 @@ record StoredFiles(SimulatedDisk disk) {
             try (StoppedFolder folder =
                     StoppedFolder.lock(disk, log.getParent()).orElseThrow()) {
                 return folder.forgetDamage(name.partition());
+            }
+        });
+    }
+
+    /** Does what {@code ottla repair rolled-back} does. */
+    void markRolledBack(Path dir) {
+        unchecked(() -> {
+            try (StoppedFolder folder = StoppedFolder.lock(disk, dir).orElseThrow()) {
+                folder.distrust();
+                return RolledBackVoter.forgetElection(disk, dir);
             }
         });
     }

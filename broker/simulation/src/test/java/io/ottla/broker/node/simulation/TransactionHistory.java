@@ -59,16 +59,13 @@ final class TransactionHistory {
      * partitions, and an aborted one on none. No batch may be there twice.
      *
      * @param logs each partition's batches, with their offsets as keys, after all transactions have ended
-     * @param areTorn true if all disks have lost records, so that a committed transaction may lack batches
+     * @param torn the transactions that may lack batches. Even these have none too many
      */
-    void check(Map<PartitionId, Map<Long, ByteBuffer>> logs, boolean areTorn) {
+    void check(Map<PartitionId, Map<Long, ByteBuffer>> logs, TornTransactions torn, Excuses excuses) {
         Map<String, Map<PartitionId, Integer>> found = new HashMap<>();
         logs.forEach((partition, log) -> {
             for (long offset : committed(log)) {
-                String record = Records.values(new BufferRecords(log.get(offset).duplicate()))
-                        .getFirst();
-                // The text is the record's offset, a colon, and the name of the transaction.
-                String transaction = record.substring(record.indexOf(':') + 1);
+                String transaction = nameOf(RecordBatch.at(log.get(offset), 0));
                 found.computeIfAbsent(transaction, any -> new HashMap<>()).merge(partition, 1, Integer::sum);
             }
         });
@@ -76,7 +73,12 @@ final class TransactionHistory {
             Map<PartitionId, Integer> all = new HashMap<>();
             entry.batches().forEach(partition -> all.merge(partition, 1, Integer::sum));
             Map<PartitionId, Integer> there = found.getOrDefault(name, Map.of());
-            if (areTorn && entry.known() != Known.ABORTED) {
+            boolean isPartial = !there.equals(all)
+                    && there.keySet().stream()
+                            .allMatch(partition -> there.get(partition) <= all.getOrDefault(partition, 0));
+            boolean isDue = entry.known() == Known.COMMITTED || (entry.known() == Known.UNKNOWN && !there.isEmpty());
+            if (isDue && isPartial && torn.isTorn(name)) {
+                excuses.use(Excuse.TORN_TRANSACTION, name);
                 return;
             }
             switch (entry.known()) {
@@ -88,6 +90,14 @@ final class TransactionHistory {
                     assertThat(there).as("%s, which is committed", name).isEqualTo(all);
             }
         });
+    }
+
+    /** The name of the transaction that has written a batch. */
+    static String nameOf(RecordBatch batch) {
+        String record =
+                Records.values(new BufferRecords(batch.bytes().duplicate())).getFirst();
+        // The text is the record's offset, a colon, and the name.
+        return record.substring(record.indexOf(':') + 1);
     }
 
     /** The offsets of the batches that {@code read_committed} consumers get: all but aborted batches and markers. */
