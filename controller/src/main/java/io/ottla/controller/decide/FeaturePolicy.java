@@ -54,6 +54,7 @@ public record FeaturePolicy(SortedMap<String, FeatureRange> supported) {
     public SortedMap<String, FeatureRange> ofBroker() {
         SortedMap<String, FeatureRange> features = new TreeMap<>(supported);
         features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        features.put(BrokerRegistration.VERIFIES_FEATURE, new FeatureRange((short) 0, (short) 1));
         return features;
     }
 

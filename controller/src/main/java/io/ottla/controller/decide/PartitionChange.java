@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  *
  * <ol>
  *   <li>A reassignment ends when enough of its replicas are in the ISR ({@link Reassignment#isrWhenFinished}),
- *       unless a replica that it removes is elected.
+ *       unless a replica that it removes is elected, or the {@link RemovalGuard} waits.
  *   <li>While the ISR is smaller than {@code min.insync.replicas}, replicas that leave the ISR join the ELR. They have
  *       all committed records. When the ISR is large enough again, the ELR becomes empty.
  *   <li>The {@link LeaderChoice} names the leader. Unless it comes from the ISR, it begins as the only in-sync replica.
@@ -36,8 +36,9 @@ public record PartitionChange(
     /**
      * @param hasElr the cluster uses eligible leader replicas
      * @param minIsr {@code min.insync.replicas}, capped at the number of replicas
+     * @param mayRemove false while a reassignment must keep the replicas that it removes
      */
-    public record Rules(MetadataVersion version, boolean hasElr, int minIsr) {}
+    public record Rules(MetadataVersion version, boolean hasElr, int minIsr, boolean mayRemove) {}
 
     /**
      * The properties that the partition is to have. Its leader and its eligible leader replicas follow from them.
@@ -77,6 +78,7 @@ public record PartitionChange(
     public Optional<PartitionChangeRecord> record() {
         PartitionChangeRecord record = target.replicas()
                 .isrWhenFinished(target.isr())
+                .filter(isr -> rules.mayRemove())
                 .map(isr -> new Target(isr, target.replicas().finished(), target.recovery(), target.directories()))
                 .map(end -> new PartitionChange(partition, end, doubted, choice, rules).settle())
                 .filter(ending -> !target.replicas().removing().contains(ending.leader()))

@@ -5,6 +5,7 @@ import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
+import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.MetadataVersion;
@@ -257,9 +258,28 @@ public final class PartitionUpdates {
             PartitionChange.Target target,
             ReplicaList doubted,
             LeaderChoice choice) {
-        PartitionChange.Rules rules =
-                new PartitionChange.Rules(version, image.features().hasEligibleLeaderReplicas(), minIsr(topic));
+        PartitionChange.Rules rules = new PartitionChange.Rules(
+                version,
+                image.features().hasEligibleLeaderReplicas(),
+                minIsr(topic),
+                mayRemove(topic, partitionId, target));
         return new PartitionChange(topic.partition(partitionId), target, doubted, choice, rules).record();
+    }
+
+    private boolean mayRemove(TopicImage topic, int partitionId, PartitionChange.Target target) {
+        if (target.replicas().removing().isEmpty()) {
+            return true;
+        }
+        PartitionRegistration partition = topic.partition(partitionId);
+        // Reports that were sent for another reason prove nothing.
+        ReplicaList reporters = partition.hasLeader() && target.replicas().equals(Reassignment.of(partition))
+                ? RemovalGuard.of(partition, image.nodes()).reporters()
+                : ReplicaList.EMPTY;
+        PartitionId id = new PartitionId(topic.id(), partitionId);
+        return reporters
+                .filter(replica -> input.sessions().logs().isWhole(id, replica, image))
+                .containsAll(new RemovalGuard(target.replicas(), target.isr(), image.nodes())
+                        .awaited(partition, minIsr(topic)));
     }
 
     private String topicValue(String key, TopicImage topic) {

@@ -16,6 +16,8 @@ import java.util.Optional;
  *   or cancel    2 1                             the former order is lost
  * </pre>
  *
+ * A replica in both lists is a complete copy that a cancelled reassignment has yet to remove.
+ *
  * @param replicas all replicas, also those in the other two lists; the preferred leader is first
  */
 public record Reassignment(ReplicaList replicas, ReplicaList adding, ReplicaList removing) {
@@ -40,6 +42,17 @@ public record Reassignment(ReplicaList replicas, ReplicaList adding, ReplicaList
         return settled(replicas.filter(id -> !adding.contains(id)));
     }
 
+    /** Like {@link #cancelled}, but the added replicas among {@code complete} stay until the end. */
+    public Reassignment cancelledKeeping(ReplicaList complete) {
+        ReplicaList kept = adding.filter(complete::contains);
+        return new Reassignment(cancelled().replicas().union(kept), kept, kept);
+    }
+
+    /** The added replicas that remain at the end. */
+    public ReplicaList arriving() {
+        return adding.filter(id -> !removing.contains(id));
+    }
+
     /** The replicas without those that the reassignment removes. */
     public Reassignment finished() {
         return settled(replicas.filter(id -> !removing.contains(id)));
@@ -56,9 +69,16 @@ public record Reassignment(ReplicaList replicas, ReplicaList adding, ReplicaList
         boolean shrinks = adding.size() < removing.size();
         boolean isReady = isInProgress()
                 && !left.isEmpty()
-                && left.containsAll(adding)
+                && left.containsAll(arriving())
                 && (!shrinks || left.containsAll(finished().replicas()));
         return isReady ? Optional.of(left) : Optional.empty();
+    }
+
+    /** True if replicas are to be removed, and all remaining ones but {@code replica} are in sync. */
+    public boolean waitsOnlyFor(int replica, ReplicaList isr) {
+        return !removing.isEmpty()
+                && !removing.contains(replica)
+                && isr.union(removing).containsAll(replicas.without(replica));
     }
 
     private static Reassignment settled(ReplicaList replicas) {

@@ -47,6 +47,9 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #ignoresCase}, in the same way. */
     public static final String IGNORES_CASE_FEATURE = "ottla.ignores.case";
 
+    /** The feature by which a broker says that it {@link #verifiesLogs}, in the same way. */
+    public static final String VERIFIES_FEATURE = "ottla.verifies.logs";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -161,6 +164,11 @@ public record BrokerRegistration(
      */
     public boolean heals() {
         return features.containsKey(HEALING_FEATURE);
+    }
+
+    /** Tells if the broker verifies and reports its log before a reassignment removes another replica. */
+    public boolean verifiesLogs() {
+        return heals() && features.containsKey(VERIFIES_FEATURE);
     }
 
     /** Tells if the broker sends two heartbeats a second, and asks to be fenced soon when they stop. */

@@ -160,7 +160,7 @@ public record PartitionRegistration(
     }
 
     /**
-     * Tells if a reassignment waits for {@code replica} alone. The replica has then never been in sync, or the
+     * Tells if a reassignment waits for {@code replica} alone. The replica has then hardly been in sync, or the
      * reassignment would have ended. One of several targets may have all records, and so may the target of a
      * reassignment that lowers the number of replicas.
      */

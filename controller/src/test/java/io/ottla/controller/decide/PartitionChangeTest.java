@@ -62,7 +62,7 @@ final class PartitionChangeTest {
                 PartitionChange.Target.of(before),
                 ReplicaList.EMPTY,
                 LeaderChoice.byLogs(new Elected(2, Elected.Proof.NONE)),
-                new PartitionChange.Rules(MetadataVersion.LATEST, false, 1));
+                new PartitionChange.Rules(MetadataVersion.LATEST, false, 1, true));
 
         PartitionRegistration after = before.merge(change.record().orElseThrow());
 
@@ -192,7 +192,7 @@ final class PartitionChangeTest {
                                     acceptable::contains,
                                     new LeaderChoice.LastKnown(
                                             hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY, false)),
-                            new PartitionChange.Rules(new MetadataVersion(level), hasElr, minIsr))
+                            new PartitionChange.Rules(new MetadataVersion(level), hasElr, minIsr, true))
                     .record();
         }
 

@@ -4,8 +4,9 @@ import io.ottla.broker.control.report.HostedLogs;
 import io.ottla.broker.control.report.LogReporter;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.shard.Shard;
 
-/** The reports about logs whose partitions have no leader. A node that no other can join has no logs to compare. */
+/** The reports about logs, for elections and reassignments. A node that no other can join has no logs to compare. */
 record LogReportWiring(Node node, PartitionService service) implements BrokerPart {
     @Override
     public void follow(ControllerAccess cluster) {
@@ -14,10 +15,14 @@ record LogReportWiring(Node node, PartitionService service) implements BrokerPar
             LogReporter reporter = new LogReporter(
                     partitions.shards().getFirst(),
                     cluster.commands(),
-                    new HostedLogs(partitions, node.id()),
+                    new HostedLogs(partitions, service.views()),
                     node.id(),
                     service.views().current().incarnationId());
             cluster.controller().addListener(reporter);
+            for (Shard shard : partitions.shards()) {
+                shard.sendEvenIfFull(
+                        turn -> partitions.tableOf(shard).failures().onStalledCopy(reporter::reportStalled));
+            }
         }
     }
 }

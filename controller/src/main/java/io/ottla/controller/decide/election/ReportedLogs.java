@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * The reports that the active controller has got: at most one for each replica of a partition without a leader. They
+ * The reports that the active controller has got: at most one for each replica of a partition that needs them. They
  * are kept in memory only, and brokers repeat them to the next controller. Owned by the controller's thread. Commands
  * only read it.
  */
@@ -39,6 +39,13 @@ public final class ReportedLogs {
         return entries.getOrDefault(id, List.of()).stream()
                 .filter(entry -> entry.report().log().replica() == replica && entry.holdsIn(image))
                 .findFirst();
+    }
+
+    /** True if the replica's present report tells of a log that is sure and undamaged. */
+    public boolean isWhole(PartitionId id, int replica, ClusterImage image) {
+        return of(id, replica, image)
+                .filter(entry -> entry.report().log().isWhole())
+                .isPresent();
     }
 
     /** The replicas that were in sync or eligible when this controller took over. */

@@ -8,6 +8,7 @@ import io.ottla.controller.decide.NewPartitions;
 import io.ottla.controller.decide.PartitionChange;
 import io.ottla.controller.decide.PartitionUpdates;
 import io.ottla.controller.decide.Reassignment;
+import io.ottla.controller.decide.RemovalGuard;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -19,8 +20,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Controller command: begins or cancels reassignments of partitions (KIP-455). A reassignment that has nothing to copy
- * ends at once. Each partition succeeds or fails by itself.
+ * Controller command: begins or cancels reassignments of partitions (KIP-455). Replicas are removed as the
+ * {@link RemovalGuard} allows. Each partition succeeds or fails by itself.
  *
  * @param allowReplicationFactorChange lets a partition have more or fewer replicas than before
  */
@@ -70,11 +71,12 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
                     "Unable to find partition " + target.topic() + ":" + target.partition() + ".");
         }
         return target.replicas().isEmpty()
-                ? cancel(topic, target.partition(), updates)
+                ? cancel(topic, target.partition(), input, updates)
                 : begin(topic, target, input, updates);
     }
 
-    private static Optional<ApiError> cancel(TopicImage topic, int partitionId, PartitionUpdates updates) {
+    private static Optional<ApiError> cancel(
+            TopicImage topic, int partitionId, DecisionInput input, PartitionUpdates updates) {
         PartitionRegistration partition = topic.partition(partitionId);
         if (!partition.isReassigning()) {
             return error(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No partition reassignment is in progress.");
@@ -86,6 +88,13 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "Unable to revert partition assignment for " + topic.name() + ":" + partitionId
                             + " because it would require an unclean leader election.");
+        }
+        RemovalGuard guard = RemovalGuard.of(partition, input.image().nodes());
+        if (partition.hasLeader() && !guard.verifying(before.replicas()).isEmpty()) {
+            Reassignment back = guard.move().cancelledKeeping(partition.isr());
+            updates.alter(
+                    topic, partitionId, PartitionChange.Target.of(partition).with(back));
+            return Optional.empty();
         }
         // If none of the former replicas is in sync, the first of them becomes the leader, and records are lost.
         ReplicaList left = isr.isEmpty() ? ReplicaList.of(before.replicas().get(0)) : isr;

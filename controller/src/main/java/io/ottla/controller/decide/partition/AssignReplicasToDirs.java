@@ -99,7 +99,12 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         // A replica from LOST has its log. One from a folder that is gone has probably begun again with an empty log.
         boolean wasLost = former.equals(DirectoryIds.LOST);
         if (!nodes.isOnline(brokerId, assignment.directory())) {
-            updates.alter(topic, id, outOfSync);
+            // A log is cut for its repair only when no clean election can choose it.
+            boolean needsRepair = nodes.broker(brokerId).verifiesLogs()
+                    && assignment.directory().equals(DirectoryIds.LOST)
+                    && !outOfSync.isr().isEmpty()
+                    && moved.replicas().waitsOnlyFor(brokerId, partition.isr());
+            updates.alter(topic, id, outOfSync, needsRepair ? ReplicaList.of(brokerId) : ReplicaList.EMPTY);
         } else if (nodes.isOnline(brokerId, former)
                 || (wasLost && nodes.broker(brokerId).heals())) {
             // A broker that heals tells of lost records when it registers.

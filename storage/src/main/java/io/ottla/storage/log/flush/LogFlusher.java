@@ -28,6 +28,9 @@ public final class LogFlusher {
     /** After a flush of all closed segments, {@link #decidedOffset} is at least this. */
     private long decidedWhenRolled;
 
+    /** A flush is due while the recovery point is below this offset. */
+    private long demandedOffset;
+
     private long lastFlushMs;
     private long generation;
     private long runningDecidedOffset;
@@ -120,6 +123,7 @@ public final class LogFlusher {
         recoveryPoint = Math.min(recoveryPoint, endOffset);
         decidedOffset = Math.min(decidedOffset, decidedAsOf(endOffset));
         decidedWhenRolled = decidedOffset;
+        demandedOffset = Math.min(demandedOffset, endOffset);
         generation++;
     }
 
@@ -130,6 +134,10 @@ public final class LogFlusher {
     public void noteRestarted(long startOffset) {
         recoveryPoint = startOffset;
         noteTruncated(startOffset);
+    }
+
+    void demand(long offset) {
+        demandedOffset = Math.max(demandedOffset, offset);
     }
 
     private int stepSegments() {
@@ -152,7 +160,7 @@ public final class LogFlusher {
         boolean enough =
                 log.logEndOffset() - recoveryPoint >= log.config().flushes().messages();
         boolean overdue = nowMs - lastFlushMs >= log.config().flushes().ms();
-        if (enough || overdue) {
+        if (enough || overdue || recoveryPoint < demandedOffset) {
             Optional<FlushTask> begun = begin(log.logEndOffset());
             lastFlushMs = nowMs;
             return begun;

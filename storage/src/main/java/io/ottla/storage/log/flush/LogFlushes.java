@@ -33,6 +33,13 @@ public final class LogFlushes {
         return guard.runRepeatable("flushing", () -> flusher.begin(upToOffset));
     }
 
+    /** Makes flushes {@link #due} until the records below {@code offset} are on disk. Returns true if they are. */
+    public boolean demand(long offset) {
+        long endOffset = Math.min(offset, log.logEndOffset());
+        flusher.demand(endOffset);
+        return flusher.recoveryPoint() >= endOffset;
+    }
+
     /** Ends a flush that has run, and moves the recovery point. */
     public void complete(FlushTask task) {
         flusher.complete(task);

@@ -131,6 +131,7 @@ public final class LogRecovery {
             epochs.settle(segments, firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
             Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
+            health.doubt(UnexplainedGaps.in(folder, segments, health));
             for (JournalMark mark : folder.unappliedMarks()) {
                 mark.remove(disk);
             }

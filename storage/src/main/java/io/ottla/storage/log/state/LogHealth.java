@@ -15,6 +15,8 @@ public final class LogHealth {
     private LogTrust trust;
     private List<OffsetRange> damage;
 
+    private List<OffsetRange> doubtedGaps = List.of();
+
     /** Null for a log without other replicas. */
     private Runnable onChange;
 
@@ -75,8 +77,33 @@ public final class LogHealth {
         return change(trust, all);
     }
 
-    /** Forgets the damage outside these offsets. */
+    /**
+     * The gaps between segments that nothing explains, ascending. A segment may be lost, or the records never existed, as
+     * in a restored log. Only other replicas can tell.
+     */
+    public List<OffsetRange> doubtedGaps() {
+        return doubtedGaps;
+    }
+
+    public boolean isInDoubtedGap(long offset) {
+        return !doubtedGaps.isEmpty() && doubtedGaps.stream().anyMatch(gap -> gap.contains(offset));
+    }
+
+    public void doubt(List<OffsetRange> gaps) {
+        doubtedGaps = List.copyOf(gaps);
+    }
+
+    public void endDoubt(OffsetRange gap) {
+        doubtedGaps = doubtedGaps.stream().filter(other -> !other.equals(gap)).toList();
+    }
+
+    /** Forgets the damage and the doubts outside these offsets. */
     public void keepWithin(long logStartOffset, long logEndOffset) {
+        for (OffsetRange gap : doubtedGaps) {
+            if (gap.toOffset() <= logStartOffset || gap.fromOffset() >= logEndOffset) {
+                endDoubt(gap);
+            }
+        }
         List<OffsetRange> kept = new ArrayList<>();
         for (OffsetRange range : damage) {
             long from = Math.max(range.fromOffset(), logStartOffset);

@@ -228,7 +228,7 @@ public final class OwnFiles {
         listedSegments = 0;
         SegmentList list = SegmentList.empty();
         if (log.health.isRepairable() && log.segments.count() > 1) {
-            list = SegmentList.of(log.segments);
+            list = presentList();
             // A truncation may follow.
             list.abortedChecksums.remove(log.segments.active().baseOffset());
             change.accept(list);
@@ -256,7 +256,7 @@ public final class OwnFiles {
         if (isListDue()) {
             awaitListing();
             listedSegments = log.segments.count();
-            writeList(SegmentList.of(log.segments), firstToMark());
+            writeList(presentList(), firstToMark());
         }
     }
 
@@ -265,13 +265,20 @@ public final class OwnFiles {
         if (!isListDue()) {
             return;
         }
-        SegmentList list = SegmentList.of(log.segments);
+        SegmentList list = presentList();
         long first = firstToMark();
         listing = write;
         write.add(() -> writeList(list, first), () -> {
             listedSegments = listing == write ? log.segments.count() : 0;
             listing = null;
         });
+    }
+
+    /** Leaves out the segment after each gap in doubt, so that the next start doubts it again. */
+    private SegmentList presentList() {
+        SegmentList list = SegmentList.of(log.segments);
+        log.health.doubtedGaps().forEach(gap -> list.sizes.remove(gap.toOffset()));
+        return list;
     }
 
     private boolean isListDue() {

@@ -1,10 +1,13 @@
 package io.ottla.broker.control.report;
 
 import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.RemovalGuard;
 import io.ottla.controller.decide.election.LogReport;
 import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.decide.partition.ReportLogs;
@@ -18,6 +21,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -28,6 +32,9 @@ import java.util.function.Consumer;
  * Reports this broker's logs of partitions that have no leader. A log is reported again after each change of its
  * partition, and to each new controller. A fenced broker reports nothing, since it could not lead. One request is under
  * way at a time. The state belongs to one shard.
+ *
+ * <p>While a reassignment waits for the {@link RemovalGuard}, a log is reported again and again. It counts as unsure
+ * until it is verified, and damage may be found afterwards.
  */
 public final class LogReporter implements ImageListener {
     /** The highest number of logs in one request. Heartbeats use the same connection. */
@@ -41,6 +48,11 @@ public final class LogReporter implements ImageListener {
     private final int brokerId;
     private final Uuid incarnationId;
     private final SequencedSet<PartitionId> unreported = new LinkedHashSet<>();
+    private final Set<PartitionId> postponed = new LinkedHashSet<>();
+
+    /** Those of the unreported partitions whose copy has stalled. */
+    private final Set<PartitionId> stalled = new HashSet<>();
+
     private boolean isBusy;
 
     /** Written by the controller's thread. */
@@ -65,7 +77,7 @@ public final class LogReporter implements ImageListener {
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
         newest = after;
-        if (after.topics().counts().leaderless() == 0 || !isActive(after)) {
+        if (!isActive(after)) {
             return;
         }
         boolean isAllNews =
@@ -78,6 +90,17 @@ public final class LogReporter implements ImageListener {
                     delta.topics().values().forEach(this::note);
                 }
                 send();
+            });
+        }
+    }
+
+    /** Reports a log once, so that the controller can replace a damaged leader. Called on the partition's shard. */
+    public void reportStalled(Partition partition) {
+        PartitionId id = new PartitionId(partition.topicId(), partition.name().partition());
+        if (newest != null) {
+            owner.sendEvenIfFull(turn -> {
+                stalled.add(id);
+                postpone(List.of(id), turn);
             });
         }
     }
@@ -96,7 +119,8 @@ public final class LogReporter implements ImageListener {
 
     private void note(TopicImage topic, Set<Integer> partitions) {
         for (int partition : partitions) {
-            if (!topic.partition(partition).hasLeader()) {
+            PartitionRegistration state = topic.partition(partition);
+            if (!state.hasLeader() || !state.removingReplicas().isEmpty()) {
                 unreported.add(new PartitionId(topic.id(), partition));
             }
         }
@@ -107,10 +131,17 @@ public final class LogReporter implements ImageListener {
         return own != null && own.isActive() && own.incarnationId().equals(incarnationId);
     }
 
-    private boolean needsReport(PartitionId id, ClusterImage image) {
+    private boolean holdsUpMove(PartitionId id, ClusterImage image) {
         PartitionRegistration partition = id.in(image.topics());
         return partition != null
-                && !partition.hasLeader()
+                && partition.hasLeader()
+                && RemovalGuard.of(partition, image.nodes()).reporters().contains(brokerId);
+    }
+
+    private boolean needsReport(PartitionId id, boolean isStalled, ClusterImage image) {
+        PartitionRegistration partition = id.in(image.topics());
+        return partition != null
+                && (!partition.hasLeader() || (isStalled && partition.isr().size() == 1))
                 && partition.replicas().size() > 1
                 && partition.replicas().contains(brokerId)
                 && image.nodes().isOnline(brokerId, partition.directoryOf(brokerId));
@@ -124,7 +155,7 @@ public final class LogReporter implements ImageListener {
         List<PartitionId> next = new ArrayList<>();
         while (next.size() < LOGS_MAX && !unreported.isEmpty()) {
             PartitionId id = unreported.removeFirst();
-            if (needsReport(id, image)) {
+            if (needsReport(id, stalled.remove(id), image) || holdsUpMove(id, image)) {
                 next.add(id);
             }
         }
@@ -145,7 +176,10 @@ public final class LogReporter implements ImageListener {
             @Override
             public void done(ReportLogs.Done taken) {
                 Set<PartitionId> left = new LinkedHashSet<>(wanted);
-                command.reports().forEach(report -> left.remove(report.id()));
+                command.reports().stream()
+                        .map(LogReport::id)
+                        .filter(id -> !holdsUpMove(id, newest))
+                        .forEach(left::remove);
                 ended(left);
             }
 
@@ -160,14 +194,20 @@ public final class LogReporter implements ImageListener {
     /** Goes on with the next request, and tries the partitions in {@code left} again later. Called from any thread. */
     private void ended(Collection<PartitionId> left) {
         owner.sendEvenIfFull(turn -> {
-            if (!left.isEmpty()) {
-                turn.timers().at(turn.nowMs() + RETRY_MS, nowMs -> {
-                    unreported.addAll(left);
-                    send();
-                });
-            }
+            postpone(left, turn);
             isBusy = false;
             send();
         });
+    }
+
+    private void postpone(Collection<PartitionId> partitions, ShardTurn turn) {
+        if (postponed.isEmpty() && !partitions.isEmpty()) {
+            turn.timers().at(turn.nowMs() + RETRY_MS, nowMs -> {
+                unreported.addAll(postponed);
+                postponed.clear();
+                send();
+            });
+        }
+        postponed.addAll(partitions);
     }
 }

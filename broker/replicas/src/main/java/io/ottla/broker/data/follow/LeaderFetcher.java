@@ -414,6 +414,10 @@ final class LeaderFetcher {
         if (one.failed() == FAILURES_TO_TELL) {
             LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, fault.why());
         }
+        if (fault.equals(new Fault.Refused(ErrorCode.KAFKA_STORAGE_ERROR))
+                && !one.partition().leadership().inSync()) {
+            table.failures().copyStalled(one.partition());
+        }
         leaders.lookAgain(leader);
         session.exclude(one.partition().id());
         turn.timers().at(turn.nowMs() + one.pauseMs(fault.longestPauseMs(settings)), nowMs -> {

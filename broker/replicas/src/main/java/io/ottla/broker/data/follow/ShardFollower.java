@@ -135,6 +135,14 @@ public final class ShardFollower implements PartitionWatcher {
         }
     }
 
+    /** Tells the leader the log's end again. It takes the offset of a {@linkplain TrialReads trial read} for that end. */
+    public void repeatPosition(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition) {
+            stopCopying(partition.name());
+            led(partition, turn);
+        }
+    }
+
     /** Names the listener for logs that stop at a gap in their leader's log. It is called in the middle of a copy. */
     public void onStale(StaleLogs listener) {
         gaps.reportTo(listener);

@@ -57,10 +57,17 @@ public final class ColdReadGate {
         long offset = isForLeader ? nearestLocalOffset(partition.log(), askedOffset) : askedOffset;
         Optional<OffsetRange> damage = partition.leadership().replicated() ? reads.damageAt(offset) : Optional.empty();
         if (damage.isPresent() && !isForLeader && !skipped.allows(partition, damage.get(), offset, turn.steadyMs())) {
+            if (!partition.isInSyncEnough()) {
+                table.failures().copyStalled(partition);
+            }
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
         long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
+        if (!isForLeader && partition.log().health().isInDoubtedGap(startOffset)) {
+            reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            return null;
+        }
         Optional<ColdRead> cold = reads.before(startOffset, maxBytes, checkOf(partition));
         if (cold.isPresent() && !open) {
             return new ReadElsewhere(partition, cold.get(), startOffset, maxBytes, reader);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +41,8 @@ public final class PartitionFailures {
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
     private BiConsumer<Partition, ShardTurn> remoteListener = (partition, turn) -> {};
+
+    private Consumer<Partition> stallListener = partition -> {};
 
     /** Null until damage is found. */
     private LineLimit damageLines;
@@ -77,6 +80,21 @@ public final class PartitionFailures {
     /** Notes that this leader cannot read records in tiered storage, and that another replica should lead. */
     public void lacksRemoteRecords(Partition partition, ShardTurn turn) {
         remoteListener.accept(partition, turn);
+    }
+
+    /** Sets the one listener for {@link #copyStalled}. */
+    public void onStalledCopy(Consumer<Partition> listener) {
+        stallListener = listener;
+    }
+
+    /** Notes that a follower cannot get in sync, since its leader cannot read a record. Called on both of them. */
+    public void copyStalled(Partition partition) {
+        stallListener.accept(partition);
+    }
+
+    /** Notes that another replica has records in a gap of this log. */
+    public void lost(Partition partition, OffsetRange gap, int holderId, ShardTurn turn) {
+        note(partition, gap, "A segment is missing, whose records broker " + holderId + " has", turn);
     }
 
     /** Notes that the records up to {@code toOffset}, which is excluded, are damaged. The partition stays online. */

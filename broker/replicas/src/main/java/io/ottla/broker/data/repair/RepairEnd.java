@@ -1,19 +1,19 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.cut.LogCuts;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.Optional;
 
 /**
- * Deletes the cut files of a repair once the log has their committed records again. Being in sync does not prove that:
+ * Deletes the cut files of a repair once the log has their committed records on disk again. Being in sync does not prove that:
  * the sources may have been lost during the copy, and a shorter log elected. Owned by the partition's shard.
  */
 final class RepairEnd {
     private final Partition partition;
-    private final PartitionFailures failures;
+    private final PartitionTable table;
     private final RepairNews news;
 
     private boolean isCopying;
@@ -21,8 +21,11 @@ final class RepairEnd {
     /** The log forgets this at its election. */
     private boolean wasElectedUnfinished;
 
-    RepairEnd(Partition partition, PartitionFailures failures, RepairNews news) {
-        this.failures = failures;
+    /** The log's end when the replica was first in sync after its cut. */
+    private long copiedOffset = Long.MAX_VALUE;
+
+    RepairEnd(Partition partition, PartitionTable table, RepairNews news) {
+        this.table = table;
         this.partition = partition;
         this.news = news;
         this.isCopying = partition.log().cuts().awaitsRepair();
@@ -30,6 +33,7 @@ final class RepairEnd {
 
     void beforeCut() {
         isCopying = true;
+        copiedOffset = Long.MAX_VALUE;
     }
 
     /** Called at each change of the partition's leadership. */
@@ -46,7 +50,13 @@ final class RepairEnd {
         if (!(isCopying || log.cuts().awaitsRepair()) || log.health().isDamaged()) {
             return;
         }
-        failures.guarded(
+        copiedOffset = Math.min(copiedOffset, log.logEndOffset());
+        if (!log.flushes().demand(copiedOffset)) {
+            table.touch(partition, turn);
+            return;
+        }
+        table.failures()
+                .guarded(
                         partition,
                         turn,
                         () -> Optional.of(endRepair(log.cuts(), turn.nowMs())),

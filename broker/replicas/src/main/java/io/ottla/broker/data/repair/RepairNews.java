@@ -7,6 +7,7 @@ import io.ottla.broker.data.repair.Situation.Damage;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.OffsetRange;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -78,6 +79,15 @@ final class RepairNews {
             // A sound log with room has only this reason to leave.
             case NONE -> "it cannot read its records in tiered storage";
         };
+    }
+
+    void gapAccepted(Partition partition, OffsetRange gap, ShardTurn turn) {
+        if (warnings.admits(turn)) {
+            LOG.warn(
+                    "{} has no records at the offsets {}, and no other replica has delivered any. Readers pass this gap",
+                    partition,
+                    gap);
+        }
     }
 
     void cut(Partition partition, ShardTurn turn) {

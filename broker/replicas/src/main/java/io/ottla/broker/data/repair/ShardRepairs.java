@@ -77,7 +77,9 @@ final class ShardRepairs implements PartitionWatcher {
     @Override
     public void led(Partition partition, ShardTurn turn) {
         partition.onNoRoom(onNoRoom);
-        if (partition.log().health().isDamaged() || partition.log().cuts().awaitsRepair()) {
+        if (partition.log().health().isDamaged()
+                || !partition.log().health().doubtedGaps().isEmpty()
+                || partition.log().cuts().awaitsRepair()) {
             watch(partition, turn).led();
         }
     }

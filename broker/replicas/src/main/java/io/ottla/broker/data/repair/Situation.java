@@ -1,5 +1,6 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.controller.decide.Reassignment;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 
@@ -79,9 +80,14 @@ record Situation(
         if (damage == Damage.STALE) {
             return partition.hasLeader() && !isInSync();
         }
-        return damage == Damage.REPAIRABLE
-                && canBeSpared()
+        boolean isSpare = canBeSpared()
                 && othersInSync() >= Math.min(2, partition.replicas().size() - 1);
+        return damage == Damage.REPAIRABLE && (isSpare || holdsUpMove());
+    }
+
+    /** True if a reassignment waits for this replica alone. It is then repaired even if writes must pause for that. */
+    private boolean holdsUpMove() {
+        return othersInSync() > 0 && Reassignment.of(partition).waitsOnlyFor(self, partition.isr());
     }
 
     private int othersInSync() {

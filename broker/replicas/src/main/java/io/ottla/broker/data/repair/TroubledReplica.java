@@ -24,6 +24,7 @@ final class TroubledReplica {
     private final Absence absence;
     private final SourceCheck check;
     private final DamageSurvey survey;
+    private final GapCheck gaps;
     private final RepairEnd end;
 
     /** The latest trouble of each kind, which may be over. */
@@ -42,7 +43,8 @@ final class TroubledReplica {
         this.absence = new Absence(turn.steadyMs());
         this.check = new SourceCheck(partition, tools.reads(), absence);
         this.survey = new DamageSurvey(partition, tools.reads(), turn.steadyMs());
-        this.end = new RepairEnd(partition, tools.failures(), tools.news());
+        this.gaps = new GapCheck(partition, tools, turn);
+        this.end = new RepairEnd(partition, tools.table(), tools.news());
         // Damage needs no report, since the log is asked for it each time.
         note(new Trouble.Damaged());
     }
@@ -62,6 +64,7 @@ final class TroubledReplica {
 
     boolean isOver() {
         return absence.isOver(turn.steadyMs())
+                && !gaps.isOpen()
                 && troubles.keySet().stream().noneMatch(this::has)
                 && !partition.log().cuts().awaitsRepair();
     }
@@ -96,6 +99,9 @@ final class TroubledReplica {
                 view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class));
         survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
         Stage before = absence.stage();
+        if (before == Stage.SERVING) {
+            gaps.step();
+        }
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);
             workOf(absence.stage(), now).run();
@@ -240,7 +246,7 @@ final class TroubledReplica {
         if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
             return Optional.of(State.REPAIRING);
         }
-        return has(Trouble.Damaged.class) ? Optional.of(State.DAMAGED) : Optional.empty();
+        return has(Trouble.Damaged.class) || gaps.isOpen() ? Optional.of(State.DAMAGED) : Optional.empty();
     }
 
     private ReplicaStatus statusOf(State state) {

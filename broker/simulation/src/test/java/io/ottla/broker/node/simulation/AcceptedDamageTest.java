@@ -78,10 +78,8 @@ class AcceptedDamageTest {
                 partition.lose(1, 1);
                 partition.cluster.hosts().forEach(SimulatedHost::start);
                 ALL.forEach(partition::start);
-                partition.cluster.run(20_000);
-                assertThat(partition.state().isr().toList()).containsExactly(1);
-
-                giveUp(partition, List.of(4L, 5L));
+                partition.awaitSound();
+                ALL.forEach(node -> assertThat(partition.offsets(node)).containsExactly(0L, 1L, 2L, 3L));
             }
         });
     }

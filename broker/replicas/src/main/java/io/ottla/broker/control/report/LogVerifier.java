@@ -1,0 +1,140 @@
+package io.ottla.broker.control.report;
+
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.partition.PartitionLog;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+
+/**
+ * Reads whole logs and then forces them to disk, before a reassignment removes other replicas. A shard reads one piece
+ * at a time, of its logs in turn. Damage is noted as by any read, and so repaired. Owned by the shard.
+ */
+final class LogVerifier implements PartitionWatcher {
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final PartitionTable table;
+    private final ClusterViews views;
+    private final Map<TopicPartition, Progress> logs = new HashMap<>();
+
+    /** The first one is being read. */
+    private final Queue<Progress> reading = new ArrayDeque<>();
+
+    /** The offsets to reach are fixed once in each partition epoch, so that steady writes cannot prevent the end. */
+    private static final class Progress {
+        final Partition partition;
+        int partitionEpoch = -1;
+        long checkedOffset;
+        long offsetToCheck;
+        long offsetToForce;
+        boolean isQueued;
+
+        Progress(Partition partition) {
+            this.partition = partition;
+        }
+
+        long nextOffset() {
+            PartitionLog log = partition.log();
+            return Math.max(checkedOffset, log.tier().localStartOffset());
+        }
+
+        boolean isChecked() {
+            return nextOffset() >= Math.min(offsetToCheck, partition.log().logEndOffset());
+        }
+    }
+
+    LogVerifier(PartitionTable table, ClusterViews views) {
+        this.table = table;
+        this.views = views;
+    }
+
+    /** Begins or continues the work on a log. Returns true if it is done. */
+    boolean verify(Partition partition, int partitionEpoch, ShardTurn turn) {
+        PartitionLog log = partition.log();
+        if (log.health().isDamaged()) {
+            logs.remove(partition.name());
+            return false;
+        }
+        Progress progress = logs.computeIfAbsent(partition.name(), name -> new Progress(partition));
+        if (progress.partitionEpoch != partitionEpoch) {
+            progress.partitionEpoch = partitionEpoch;
+            progress.offsetToCheck = log.logEndOffset();
+            progress.offsetToForce = Long.MAX_VALUE;
+        }
+        if (progress.isChecked()) {
+            return force(progress, turn);
+        }
+        if (!progress.isQueued) {
+            progress.isQueued = true;
+            reading.add(progress);
+            if (reading.size() == 1) {
+                readNext(turn);
+            }
+        }
+        return false;
+    }
+
+    private boolean force(Progress progress, ShardTurn turn) {
+        PartitionLog log = progress.partition.log();
+        progress.offsetToForce = Math.min(progress.offsetToForce, log.logEndOffset());
+        table.touch(progress.partition, turn);
+        return log.flushes().demand(progress.offsetToForce);
+    }
+
+    private void readNext(ShardTurn turn) {
+        while (!reading.isEmpty()) {
+            Progress progress = reading.element();
+            if (logs.get(progress.partition.name()) == progress
+                    && !progress.partition.log().health().isDamaged()) {
+                if (!progress.isChecked()) {
+                    readPiece(progress);
+                    return;
+                }
+                force(progress, turn);
+            }
+            reading.remove().isQueued = false;
+        }
+    }
+
+    /** A read that has failed is repeated by the next {@link #verify}. */
+    private void readPiece(Progress progress) {
+        long offset = progress.nextOffset();
+        table.coldReads().scrub(progress.partition, offset, PIECE_BYTES, (read, turn) -> {
+            reading.remove();
+            progress.checkedOffset = read.nextOffset();
+            progress.isQueued = read.nextOffset() > offset;
+            if (progress.isQueued) {
+                reading.add(progress);
+            }
+            readNext(turn);
+        });
+    }
+
+    @Override
+    public boolean watches(String topic) {
+        return true;
+    }
+
+    @Override
+    public void led(Partition partition, ShardTurn turn) {
+        PartitionRegistration known = views.current()
+                .image()
+                .topics()
+                .partition(partition.topicId(), partition.name().partition());
+        if (known == null || known.removingReplicas().isEmpty()) {
+            logs.remove(partition.name());
+        }
+    }
+
+    @Override
+    public void gone(TopicPartition name) {
+        logs.remove(name);
+    }
+}
