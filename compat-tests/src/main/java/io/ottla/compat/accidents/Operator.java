@@ -61,6 +61,17 @@ public final class Operator {
         });
     }
 
+    /** Waits until each node has a finding of this kind. The only further problem may be of the kind {@code effect}. */
+    void findsOnAllNodes(String kind, String effect) throws InterruptedException {
+        await(
+                kind + " for all nodes",
+                answer -> answer.problems().stream()
+                        .map(Finding::kind)
+                        .filter(one -> !one.equals(effect))
+                        .toList()
+                        .equals(List.of(kind, kind, kind)));
+    }
+
     void findsNote(String kind) throws InterruptedException {
         await(
                 "the note " + kind,

@@ -33,7 +33,7 @@ final class SickDisks {
                 SlowWrites unused2 = stall(nodes.node(2));
                 SlowWrites unused3 = stall(nodes.node(3))) {
             Optional<Duration> pause = nodes.numbers().longestTimeToWrite(STALL);
-            nodes.operator().finds("no-controller", 1, "disk-hangs", "disk-hangs", "disk-hangs");
+            nodes.operator().findsOnAllNodes("disk-hangs", "no-controller");
             return pause;
         }
     }

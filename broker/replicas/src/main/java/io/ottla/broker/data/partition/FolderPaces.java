@@ -29,7 +29,7 @@ final class FolderPaces {
     private static final Logger LOG = LoggerFactory.getLogger(FolderPaces.class);
 
     private final Shard shard;
-    private final Map<Key, DiskPace> paces = new HashMap<>();
+    private final Map<FolderUse, DiskPace> paces = new HashMap<>();
     private final Set<Path> comparingSyncs = new HashSet<>();
     private final LineLimit lines = new LineLimit(more -> LOG.info("Left out {} more lines about slow disks", more));
 
@@ -38,12 +38,12 @@ final class FolderPaces {
 
     private BiConsumer<Partition, ShardTurn> onTooSlow = (partition, turn) -> {};
     private List<Path> hungFiles = List.of();
-    private Set<Key> slowForLong = Set.of();
+    private Set<FolderUse> slowForLong = Set.of();
     private boolean isForgettingDue;
 
-    record Key(Path dir, DiskUse use) {
-        static Key of(Partition partition, DiskUse use) {
-            return new Key(dirOf(partition), use);
+    record FolderUse(Path dir, DiskUse use) {
+        static FolderUse of(Partition partition, DiskUse use) {
+            return new FolderUse(dirOf(partition), use);
         }
     }
 
@@ -87,7 +87,7 @@ final class FolderPaces {
 
     /** Only a leader learns how fast other brokers write. Its finding holds for all replicas in the folder. */
     private boolean isOutpaced(Partition partition, DiskUse use) {
-        return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(Key.of(partition, use));
+        return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(FolderUse.of(partition, use));
     }
 
     boolean isTooSlow(Partition partition) {
@@ -99,7 +99,7 @@ final class FolderPaces {
         return isOutpaced(partition, use)
                 || (!canCompare(partition, use)
                         && holds(partition, use, DiskPace::hasLongCrawled)
-                        && !disks.isMatched(Key.of(partition, use)));
+                        && !disks.isMatched(FolderUse.of(partition, use)));
     }
 
     /** A follower's fetch proves a flush only if each record needs one. */
@@ -116,7 +116,7 @@ final class FolderPaces {
         if (paces.isEmpty() || (use == DiskUse.SYNC && !partition.flushesBeforeAcks())) {
             return false;
         }
-        DiskPace pace = paces.get(Key.of(partition, use));
+        DiskPace pace = paces.get(FolderUse.of(partition, use));
         return pace != null && verdict.test(pace);
     }
 
@@ -145,7 +145,7 @@ final class FolderPaces {
         if ((tookMs < use.slowMs && paces.isEmpty()) || beganMs == 0) {
             return;
         }
-        Key key = Key.of(partition, use);
+        FolderUse key = FolderUse.of(partition, use);
         DiskPace pace = paces.computeIfAbsent(key, any -> new DiskPace(use));
         boolean wasSlow = pace.isSlow();
         boolean wasCompared = pace.isOutpaced() || pace.isMatched();
@@ -179,7 +179,7 @@ final class FolderPaces {
                 && canCompare(partition, DiskUse.SYNC)
                 && partition.replication() != null
                 && comparingSyncs.add(dirOf(partition))) {
-            Key key = Key.of(partition, DiskUse.SYNC);
+            FolderUse key = FolderUse.of(partition, DiskUse.SYNC);
             DiskPace pace = paces.get(key);
             long endOffset = partition.log().logEndOffset();
             turn.timers().at(turn.nowMs() + DiskUse.SYNC.verySlowMs / 2, nowMs -> {
@@ -219,7 +219,7 @@ final class FolderPaces {
                         keys(DiskPace::isSlow), slowForLong, keys(DiskPace::isOutpaced), keys(DiskPace::isMatched)));
     }
 
-    private Set<Key> keys(Predicate<DiskPace> wanted) {
+    private Set<FolderUse> keys(Predicate<DiskPace> wanted) {
         return paces.keySet().stream()
                 .filter(key -> wanted.test(paces.get(key)))
                 .collect(Collectors.toUnmodifiableSet());

@@ -1,6 +1,6 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.broker.data.partition.FolderPaces.Key;
+import io.ottla.broker.data.partition.FolderPaces.FolderUse;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ public final class SlowDisks {
     private final AtomicReferenceArray<Finding> findings;
 
     /** One shard's folders, by the verdicts of their {@link DiskPace}. */
-    record Finding(Set<Key> slow, Set<Key> slowForLong, Set<Key> outpaced, Set<Key> matched) {}
+    record Finding(Set<FolderUse> slow, Set<FolderUse> slowForLong, Set<FolderUse> outpaced, Set<FolderUse> matched) {}
 
     /**
      * @param clockMs a clock that never jumps
@@ -64,20 +64,20 @@ public final class SlowDisks {
         return dirs(Finding::slowForLong);
     }
 
-    private List<Path> dirs(Function<Finding, Set<Key>> which) {
+    private List<Path> dirs(Function<Finding, Set<FolderUse>> which) {
         return findings()
                 .flatMap(finding -> which.apply(finding).stream())
-                .map(Key::dir)
+                .map(FolderUse::dir)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    boolean isOutpaced(Key use) {
+    boolean isOutpaced(FolderUse use) {
         return findings().anyMatch(finding -> finding.outpaced().contains(use));
     }
 
-    boolean isMatched(Key use) {
+    boolean isMatched(FolderUse use) {
         return findings().anyMatch(finding -> finding.matched().contains(use));
     }
 

@@ -59,10 +59,12 @@ final class NodeRules {
                                     .remedy(
                                             "Bring those disks back, and check that a majority of the controllers runs."));
         }
-        // A node that is also a broker, and does not run or loses packets, has a finding as that.
+        // A node that is also a broker, and does not run, loses packets or has a disk that hangs, has a finding as
+        // that.
         return quorum.away().stream()
                 .filter(voter -> state.broker(voter.id()).map(Broker::isRunning).orElse(true))
-                .filter(voter -> !loss.isSuspect(voter.id()))
+                .filter(voter ->
+                        !loss.isSuspect(voter.id()) && state.hangOf(voter.id()).isEmpty())
                 .map(NodeRules::away)
                 .toList();
     }
