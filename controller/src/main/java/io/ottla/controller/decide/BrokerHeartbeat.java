@@ -7,14 +7,12 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -35,7 +33,6 @@ import java.util.TreeSet;
  * @param offlineLogDirs the ids of data folders that failed
  * @param cordonedLogDirs the ids of data folders that must get no new replicas. A broker may leave them out until it
  *     has read the metadata log
- * @param unreached the epochs of the brokers that this one cannot reach, by their ids
  */
 public record BrokerHeartbeat(
         int brokerId,
@@ -45,7 +42,7 @@ public record BrokerHeartbeat(
         boolean wantShutDown,
         List<Uuid> offlineLogDirs,
         Optional<List<Uuid>> cordonedLogDirs,
-        Map<Integer, Long> unreached)
+        Reach reach)
         implements Command<BrokerHeartbeat.Reply> {
 
     /**
@@ -64,7 +61,6 @@ public record BrokerHeartbeat(
     public BrokerHeartbeat {
         offlineLogDirs = List.copyOf(offlineLogDirs);
         cordonedLogDirs = cordonedLogDirs.map(List::copyOf);
-        unreached = Collections.unmodifiableMap(new TreeMap<>(unreached));
     }
 
     @Override
@@ -99,7 +95,7 @@ public record BrokerHeartbeat(
         records.addAll(directories(broker, input));
         Set<Integer> missed =
                 next == State.UNFENCED ? activeUnreached(input.image().nodes()) : Set.of();
-        sessions.add(new SessionChange.Missed(brokerId, missed));
+        sessions.add(new SessionChange.Missed(brokerId, missed, reach.answering()));
         if (records.isEmpty()) {
             // Other records may change the same partitions. The next heartbeat repeats the report.
             records.addAll(Detours.around(brokerId, missed, input));
@@ -110,6 +106,7 @@ public record BrokerHeartbeat(
 
     /** Leaves out brokers that have stopped or restarted since the sender has tried them. */
     private Set<Integer> activeUnreached(NodesImage nodes) {
+        Map<Integer, Long> unreached = reach.unreached();
         Set<Integer> active = new TreeSet<>(unreached.keySet());
         active.removeIf(
                 id -> id == brokerId || !nodes.isActive(id) || nodes.broker(id).epoch() != unreached.get(id));

@@ -43,8 +43,9 @@ final class Detours {
     private static void change(TopicImage topic, int id, LeaderReach reach, PartitionUpdates updates) {
         PartitionRegistration partition = reach.partition();
         ReplicaList successors = reach.successors();
-        if (successors.isEmpty() || !updates.handOver(topic, id, successors)) {
-            ReplicaList inSync = reach.inSync(updates.minIsr(topic));
+        int minIsr = updates.minIsr(topic);
+        if (successors.isEmpty() || !updates.handOver(topic, id, successors, reach.inSyncAfterHandover(minIsr))) {
+            ReplicaList inSync = reach.inSync(minIsr);
             if (!inSync.equals(partition.isr())) {
                 updates.alter(topic, id, PartitionChange.Target.of(partition).with(inSync));
             }

@@ -15,6 +15,6 @@ public record DoubtBroker(int brokerId, long brokerEpoch) implements Command<Boo
         if (broker == null || broker.epoch() != brokerEpoch) {
             return Decision.reply(false);
         }
-        return Decision.of(List.of(), true, new SessionChange.Doubted(brokerId));
+        return Decision.of(List.of(), true, new SessionChange.Doubted(brokerId, Doubt.PORT_REOPENED));
     }
 }

@@ -120,17 +120,17 @@ public final class PartitionUpdates {
     }
 
     /**
-     * Passes the lead to one of {@code successors}. The leader leaves the in-sync replicas, since it may be unable to
-     * follow. Changes nothing and returns false unless a successor has all committed records.
+     * Passes the lead to one of {@code successors}, and sets the in-sync replicas. Changes nothing and returns false
+     * unless a successor has all committed records.
      */
-    boolean handOver(TopicImage topic, int partitionId, ReplicaList successors) {
+    boolean handOver(TopicImage topic, int partitionId, ReplicaList successors, ReplicaList isr) {
         PartitionRegistration partition = topic.partition(partitionId);
-        PartitionChange.Target target =
-                PartitionChange.Target.of(partition).with(partition.isr().without(partition.leader()));
+        PartitionChange.Target target = PartitionChange.Target.of(partition).with(isr);
         LeaderChoice choice = new LeaderChoice(
                 Election.CLEAN,
                 usable(successors::contains, partition, target),
-                new LeaderChoice.ByLogs(Elected.NOBODY));
+                new LeaderChoice.ByLogs(Elected.NOBODY),
+                input.sessions().links());
         Optional<PartitionChangeRecord> record = change(topic, partitionId, target, ReplicaList.EMPTY, choice)
                 .filter(changed -> partition.merge(changed).hasLeader());
         record.ifPresent(changed -> add(topic, partitionId, changed));

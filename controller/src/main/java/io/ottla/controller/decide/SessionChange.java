@@ -16,7 +16,7 @@ public sealed interface SessionChange {
 
         void take(ShuttingDown shuttingDown, long endOffset);
 
-        void take(Doubted doubted);
+        void take(Doubted doubted, long nowMs);
 
         void take(Fenced fenced);
 
@@ -71,10 +71,10 @@ public sealed interface SessionChange {
     }
 
     /** The broker's process may have ended. Its next heartbeat would show that it has not. */
-    record Doubted(int brokerId) implements SessionChange {
+    record Doubted(int brokerId, Doubt doubt) implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
-            sessions.take(this);
+            sessions.take(this, nowMs);
         }
     }
 
@@ -94,8 +94,8 @@ public sealed interface SessionChange {
         }
     }
 
-    /** A heartbeat has named the active brokers that its sender cannot reach; usually none. */
-    record Missed(int brokerId, Set<Integer> unreached) implements SessionChange {
+    /** A heartbeat has named the active brokers that its sender cannot reach, and those that answer it. */
+    record Missed(int brokerId, Set<Integer> unreached, Set<Integer> answering) implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
             sessions.take(this, nowMs);

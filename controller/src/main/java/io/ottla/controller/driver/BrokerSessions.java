@@ -1,6 +1,8 @@
 package io.ottla.controller.driver;
 
 import io.ottla.controller.ControllerSettings;
+import io.ottla.controller.decide.Doubt;
+import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
 import io.ottla.controller.decide.election.BrokenLinks;
@@ -15,21 +17,29 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The last heartbeat and metadata offset of each broker, in memory only. Owned by the controller's thread.
  *
- * <p>A session ends after {@code broker.session.timeout.ms} without a heartbeat, or sooner by {@link ShortSessions}.
+ * <p>A session ends after {@code broker.session.timeout.ms} without a heartbeat. A broker comes into {@link Doubt}
+ * sooner, by {@link ShortSessions} or by its closed port. If both hold, its session ends at once.
  *
  * <p>If a cluster has only one controller, the broker in the controller's process is never fenced for late heartbeats.
  * That broker is alive. Its heartbeats may be late because of a slow disk, a JVM pause or a changed clock.
  */
 public final class BrokerSessions implements SessionView, SessionChange.Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerSessions.class);
+
     private static final long NEVER = Long.MIN_VALUE;
     private static final long NOTHING_READ = -1;
 
     /** The least time that the broker of the former active controller has to find the new one. */
     private static final long SUCCESSION_MS = 600;
+
+    /** The interval at which a broker in doubt is relieved again, since other replicas may have caught up. */
+    private static final long RELIEF_MS = 500;
 
     private final int ownId;
     private final ControllerSettings.Sessions settings;
@@ -54,7 +64,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         private long activeSinceMs;
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
-        private boolean isDoubted;
+        private Doubt doubt = Doubt.NONE;
+        private long relievedMs;
         private boolean wantsShort;
 
         /** True for an inherited session until its first heartbeat. The broker may still look for this controller. */
@@ -78,6 +89,10 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
         boolean isShort() {
             return wantsShort && (!isUnheard || isOfFormerLeader);
+        }
+
+        boolean isRelieved() {
+            return doubt == Doubt.SILENT || doubt == Doubt.PORT_CLOSED;
         }
 
         boolean isActive() {
@@ -154,7 +169,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             session.activeSinceMs = nowMs;
         }
         session.fenced = heard.fenced();
-        session.isDoubted = false;
+        session.doubt = Doubt.NONE;
         session.isUnheard = false;
         shortSessions.heard(heard.brokerId(), nowMs);
         if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
@@ -183,6 +198,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     @Override
     public void take(SessionChange.Missed missed, long nowMs) {
         links.report(missed.brokerId(), missed.unreached(), nowMs);
+        shortSessions.witnessed(missed.brokerId(), missed.answering(), nowMs);
     }
 
     @Override
@@ -219,10 +235,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
-    public void take(SessionChange.Doubted doubted) {
+    public void take(SessionChange.Doubted doubted, long nowMs) {
         Session session = sessions.get(doubted.brokerId());
         if (session != null) {
-            session.isDoubted = true;
+            session.doubt = doubted.doubt();
+            session.relievedMs = nowMs;
         }
     }
 
@@ -236,7 +253,10 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     @Override
     public boolean isValid(int brokerId, long brokerEpoch, long nowMs) {
         Session session = sessions.get(brokerId);
-        return session != null && session.brokerEpoch == brokerEpoch && !session.isDoubted && isInTime(session, nowMs);
+        return session != null
+                && session.brokerEpoch == brokerEpoch
+                && session.doubt == Doubt.NONE
+                && isInTime(session, nowMs);
     }
 
     private boolean isInTime(Session session, long nowMs) {
@@ -319,7 +339,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             Session session = entry.getValue();
             // The clock may be slightly behind the last heartbeat, because clockWasSet is not told of small changes.
             session.heardMs = Math.min(session.heardMs, nowMs);
-            if (canExpire(entry.getKey(), session) && nowMs > endMs(session)) {
+            if (canExpire(entry.getKey(), session) && nowMs > endMs(entry.getKey(), session)) {
                 return Optional.of(new Stale(entry.getKey(), session.brokerEpoch, nowMs - session.heardMs));
             }
         }
@@ -327,11 +347,42 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     /** The last moment of a session, unless a heartbeat comes. */
-    private long endMs(Session session) {
+    private long endMs(int brokerId, Session session) {
         long fullMs = session.heardMs + settings.timeoutMs();
-        return settings.mayBeShort() && session.isShort()
-                ? Math.min(fullMs, shortSessions.endMs(session.heardMs))
+        return session.doubt == Doubt.PORT_CLOSED && !shortSessions.isWitnessed(brokerId)
+                ? Math.min(fullMs, session.heardMs + ShortSessions.TIMEOUT_MS)
                 : fullMs;
+    }
+
+    /** Returns a command for a broker in doubt, if one is due, and notes that it runs. */
+    Optional<RelieveBroker> takeRelief(long nowMs) {
+        for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
+            int id = entry.getKey();
+            Session session = entry.getValue();
+            if (canExpire(id, session) && nowMs > reliefMs(id, session)) {
+                if (!session.isRelieved()) {
+                    LOG.info(
+                            "Broker {} sent no heartbeat for {} ms, and is fenced as far as others can take over",
+                            id,
+                            nowMs - session.heardMs);
+                    session.doubt = Doubt.SILENT;
+                    shortSessions.fenced(id, nowMs);
+                }
+                session.relievedMs = nowMs;
+                return Optional.of(new RelieveBroker(id, session.brokerEpoch, session.doubt));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The last moment before a broker is relieved, unless a heartbeat comes. */
+    private long reliefMs(int brokerId, Session session) {
+        if (session.isRelieved()) {
+            return session.relievedMs + RELIEF_MS;
+        }
+        return settings.mayBeShort() && session.isShort()
+                ? shortSessions.endMs(brokerId, session.heardMs)
+                : Long.MAX_VALUE;
     }
 
     private boolean canExpire(int brokerId, Session session) {
@@ -340,9 +391,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     /** Ends the broker's session, so that {@link #stale} does not report it again. */
     void expire(int brokerId, long nowMs) {
-        shortSessions.fenced(brokerId, nowMs);
         Session session = sessions.get(brokerId);
         if (session != null) {
+            if (session.doubt != Doubt.PORT_CLOSED) {
+                shortSessions.fenced(brokerId, nowMs);
+            }
             session.heardMs = NEVER;
         }
     }
@@ -355,18 +408,21 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         replaced.clear();
         for (Session session : sessions.values()) {
             session.activeSinceMs += byMs;
+            session.relievedMs += byMs;
             if (session.heardMs != NEVER) {
                 session.heardMs += byMs;
             }
         }
     }
 
-    /** The earliest time at which a session may expire; {@link Long#MAX_VALUE} when none can. */
+    /** The earliest time at which a session may expire or a relief is due; {@link Long#MAX_VALUE} when none can. */
     long nextExpiryMs() {
         long firstMs = Long.MAX_VALUE;
         for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
             if (canExpire(entry.getKey(), entry.getValue())) {
-                firstMs = Math.min(firstMs, endMs(entry.getValue()) + 1);
+                long lastMs =
+                        Math.min(endMs(entry.getKey(), entry.getValue()), reliefMs(entry.getKey(), entry.getValue()));
+                firstMs = Math.min(firstMs, lastMs + 1);
             }
         }
         return firstMs;

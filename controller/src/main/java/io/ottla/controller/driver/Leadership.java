@@ -110,6 +110,7 @@ final class Leadership {
             execute(new FenceStaleBroker(broker.brokerId(), broker.brokerEpoch()), nowMs);
             stale = sessions.stale(nowMs);
         }
+        sessions.takeRelief(nowMs).ifPresent(relief -> execute(relief, nowMs));
         for (PeriodicCommand command : periodic) {
             if (command.takeDue(nowMs)) {
                 execute(command.pending(), nowMs);

@@ -1,5 +1,9 @@
 package io.ottla.controller.driver;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
 /**
  * Decides when three seconds of silence are enough to fence a broker. A wrong fence reloads coordinators and can lose
  * records that were written with {@code acks=1}. So the fault must clearly lie with the one broker:
@@ -7,6 +11,7 @@ package io.ottla.controller.driver;
  * <ul>
  *   <li>Heartbeats of other brokers have arrived all the while. If all are silent, the cause is more likely the
  *       controller's network, or a slow commit: a broker sends its next heartbeat only after the answer to the last.
+ *   <li>It answers no other broker either. Otherwise only its way to the controller is broken, and it still serves.
  *   <li>No other broker is away for its silence, unless that began over a minute ago.
  * </ul>
  *
@@ -29,6 +34,11 @@ final class ShortSessions {
     private int lastFencedId;
     private long nextFenceMs;
 
+    /** The last heartbeat of each broker, by its id. */
+    private final Map<Integer, Witness> witnesses = new TreeMap<>();
+
+    private record Witness(Set<Integer> answering, long heardMs) {}
+
     /** The controller has just been elected, which shows that it hears other nodes. */
     void activate(long nowMs) {
         heardMs = nowMs;
@@ -46,20 +56,32 @@ final class ShortSessions {
         }
     }
 
+    void witnessed(int brokerId, Set<Integer> answering, long nowMs) {
+        witnesses.put(brokerId, new Witness(answering, nowMs));
+    }
+
+    /** True if another broker says that this one answers. Its word counts until it has gone silent itself. */
+    boolean isWitnessed(int brokerId) {
+        return witnesses.values().stream()
+                .anyMatch(witness -> heardMs - witness.heardMs() <= TIMEOUT_MS
+                        && witness.answering().contains(brokerId));
+    }
+
     void fenced(int brokerId, long nowMs) {
         lastFencedId = brokerId;
         nextFenceMs = nowMs + BETWEEN_FENCES_MS;
     }
 
     /** The last moment of a short session; {@link Long#MAX_VALUE} until the heartbeats of others have come close to it. */
-    long endMs(long silentSinceMs) {
+    long endMs(int brokerId, long silentSinceMs) {
         long endMs = Math.max(Math.max(silentSinceMs, hearingSinceMs) + TIMEOUT_MS, nextFenceMs);
-        return endMs - heardMs <= GAP_MS ? endMs : Long.MAX_VALUE;
+        return endMs - heardMs <= GAP_MS && !isWitnessed(brokerId) ? endMs : Long.MAX_VALUE;
     }
 
     void clockWasSet(long byMs) {
         heardMs += byMs;
         hearingSinceMs += byMs;
         nextFenceMs += byMs;
+        witnesses.replaceAll((id, witness) -> new Witness(witness.answering(), witness.heardMs() + byMs));
     }
 }

@@ -6,7 +6,6 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,7 @@ final class BrokerHeartbeatTest {
                 false,
                 List.of(),
                 Optional.empty(),
-                Map.of());
+                Reach.UNTOLD);
     }
 
     @Test
@@ -51,7 +50,8 @@ final class BrokerHeartbeatTest {
 
     @Test
     void anUnregisteredBrokerIsRefused() {
-        BrokerHeartbeat stranger = new BrokerHeartbeat(5, 0, 0, false, false, List.of(), Optional.empty(), Map.of());
+        BrokerHeartbeat stranger =
+                new BrokerHeartbeat(5, 0, 0, false, false, List.of(), Optional.empty(), Reach.UNTOLD);
 
         assertThat(cluster.refuse(stranger))
                 .isEqualTo(new ApiError(
@@ -64,7 +64,7 @@ final class BrokerHeartbeatTest {
         long epoch = cluster.image().nodes().broker(1).epoch();
 
         assertThat(cluster.refusalCode(
-                        new BrokerHeartbeat(1, epoch - 1, 0, false, false, List.of(), Optional.empty(), Map.of())))
+                        new BrokerHeartbeat(1, epoch - 1, 0, false, false, List.of(), Optional.empty(), Reach.UNTOLD)))
                 .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
     }
 
@@ -144,7 +144,7 @@ final class BrokerHeartbeatTest {
                 false,
                 List.of(),
                 Optional.of(List.of()),
-                Map.of());
+                Reach.UNTOLD);
 
         cluster.accept(heartbeat);
         assertThat(cluster.lastRecords())
@@ -167,7 +167,7 @@ final class BrokerHeartbeatTest {
                 false,
                 List.of(DecidingCluster.directory(1)),
                 Optional.empty(),
-                Map.of());
+                Reach.UNTOLD);
 
         cluster.accept(heartbeat);
 
@@ -189,7 +189,7 @@ final class BrokerHeartbeatTest {
                 false,
                 List.of(DecidingCluster.directory(1)),
                 Optional.empty(),
-                Map.of());
+                Reach.UNTOLD);
 
         assertThat(cluster.accept(heartbeat).fenced()).isTrue();
 

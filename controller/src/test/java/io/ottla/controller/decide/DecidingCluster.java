@@ -141,7 +141,7 @@ public final class DecidingCluster {
                 wantShutDown,
                 List.of(),
                 Optional.empty(),
-                Map.of());
+                Reach.UNTOLD);
     }
 
     public static Uuid directory(int brokerId) {

@@ -6,6 +6,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,14 @@ class DetoursTest {
     private void report(int sender, Map<Integer, Long> epochs) {
         long epoch = cluster.image().nodes().broker(sender).epoch();
         cluster.accept(new BrokerHeartbeat(
-                sender, epoch, cluster.nextOffset() - 1, false, false, List.of(), Optional.empty(), epochs));
+                sender,
+                epoch,
+                cluster.nextOffset() - 1,
+                false,
+                false,
+                List.of(),
+                Optional.empty(),
+                new Reach(epochs, Set.of())));
     }
 
     private PartitionRegistration partition(String topic) {

@@ -12,6 +12,7 @@ import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.disk.FileDisk;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -146,7 +146,7 @@ final class ControllerThreadTest {
             submit(
                             controller,
                             new BrokerHeartbeat(
-                                    2, epoch, offset, false, false, List.of(), Optional.of(List.of()), Map.of()))
+                                    2, epoch, offset, false, false, List.of(), Optional.of(List.of()), Reach.UNTOLD))
                     .get(30, TimeUnit.SECONDS);
             assertThat(controller.image().nodes().broker(2).fenced()).isFalse();
 

@@ -10,6 +10,7 @@ import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.DecisionRules;
 import io.ottla.controller.decide.FakeConfigRules;
 import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.TokenRules;
 import io.ottla.controller.image.ClusterImage;
@@ -165,7 +166,8 @@ final class Harness {
 
     BrokerHeartbeat heartbeat(int id, long epoch, boolean wantShutDown) {
         long offset = image().applied().offset();
-        return new BrokerHeartbeat(id, epoch, offset, false, wantShutDown, List.of(), Optional.of(List.of()), Map.of());
+        return new BrokerHeartbeat(
+                id, epoch, offset, false, wantShutDown, List.of(), Optional.of(List.of()), Reach.UNTOLD);
     }
 
     static CreateTopics topic(String name, int partitions) {

@@ -17,6 +17,7 @@ import io.ottla.controller.decide.DeleteAcls;
 import io.ottla.controller.decide.DeleteTopics;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.UnregisterBroker;
 import io.ottla.controller.decide.UpdateFeatures;
@@ -148,7 +149,7 @@ final class RandomCommands {
                 random.nextInt(8) == 0,
                 random.nextInt(8) == 0 ? List.of(new Uuid(50, id)) : List.of(),
                 Optional.of(List.of()),
-                Map.of());
+                Reach.UNTOLD);
     }
 
     private long epoch(ClusterImage image) {

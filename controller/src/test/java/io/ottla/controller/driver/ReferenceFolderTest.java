@@ -12,6 +12,7 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -181,7 +182,7 @@ final class ReferenceFolderTest {
                 wantShutDown,
                 List.of(),
                 Optional.of(List.of()),
-                Map.of());
+                Reach.UNTOLD);
     }
 
     private static void checkReference(Admin admin, Map<String, TopicDescription> before) throws Exception {

@@ -61,7 +61,10 @@ final class ShortSessionsTest {
                 }
             }
             while (sessions.nextExpiryMs() <= nowMs) {
-                int id = sessions.stale(nowMs).orElseThrow().brokerId();
+                int id = sessions.stale(nowMs)
+                        .map(BrokerSessions.Stale::brokerId)
+                        .orElseGet(
+                                () -> sessions.takeRelief(nowMs).orElseThrow().brokerId());
                 sessions.expire(id, nowMs);
                 fencedAtMs.put(id, nowMs);
             }

@@ -7,6 +7,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
@@ -15,7 +16,6 @@ import io.ottla.controller.raft.Scenario;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -57,7 +57,7 @@ final class SimulatedAdmin {
                                     false,
                                     List.of(),
                                     Optional.of(List.of()),
-                                    Map.of()),
+                                    Reach.UNTOLD),
                             new Ignored<>());
         } else {
             lastTopic++;

@@ -48,6 +48,10 @@ public final class PrivateTags {
     @CarriedBy(BrokerHeartbeatRequest.class)
     public static final int UNREACHED = 15_002;
 
+    /** Names the brokers that have just answered the sender. */
+    @CarriedBy(BrokerHeartbeatRequest.class)
+    public static final int ANSWERING = 15_005;
+
     /** Lets a mirror add the partitions that its source has added. */
     @CarriedBy(CreatePartitionsRequest.class)
     public static final int GROWTH = 15_000;

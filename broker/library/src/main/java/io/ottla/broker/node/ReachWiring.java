@@ -55,7 +55,7 @@ final class ReachWiring implements BrokerPart {
                 .gauge(
                         MetricName.of("unreachable_brokers"),
                         () -> started.unreached().size());
-        membership.owner().sendEvenIfFull(turn -> started.check(turn, membership.member()::cannotReach));
+        membership.owner().sendEvenIfFull(turn -> started.check(turn, membership.member()::reaches));
         views.findLossOfLargePacketsBy(started::losesLargePackets);
         watch = Optional.of(started);
     }

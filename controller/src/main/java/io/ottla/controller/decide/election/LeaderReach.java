@@ -20,20 +20,25 @@ public record LeaderReach(PartitionRegistration partition, BrokenLinks links, Se
         int leader = partition.leader();
         ReplicaList followers = partition.replicas().without(leader).filter(active::contains);
         ReplicaList missing = followers.filter(id -> links.isBroken(id, leader));
-        if (2 * missing.size() <= followers.size() || !isConfirmed(missing.get(0))) {
+        if (2 * missing.size() <= followers.size()) {
             return ReplicaList.EMPTY;
         }
         return followers.filter(next -> links.countBrokenTo(next) < links.countBrokenTo(leader)
+                && isConfirmed(missing.get(0), next)
                 && missing.filter(id -> links.isBroken(id, next)).isEmpty());
     }
 
     /**
-     * A follower may miss the leader by its own fault, so a second broker must agree. Without a third broker, the leader
-     * gets time to report the other direction.
+     * A follower may miss the leader by its own fault, so a second broker must agree. A third party must also reach the
+     * successor, or the whole network may be down. Without a third broker, the leader gets time to report the other direction.
      */
-    private boolean isConfirmed(int follower) {
+    private boolean isConfirmed(int follower, int next) {
         return active.size() > 2
                 ? links.countBrokenTo(partition.leader()) >= 2
+                        && active.stream()
+                                .anyMatch(id -> id != next
+                                        && links.isBroken(id, partition.leader())
+                                        && !links.isBroken(id, next))
                 : links.isLasting(follower, partition.leader(), nowMs);
     }
 
@@ -46,6 +51,12 @@ public record LeaderReach(PartitionRegistration partition, BrokenLinks links, Se
         return connected.size() < Math.max(2, minIsr)
                 ? partition.isr()
                 : partition.isr().filter(id -> !isAtFault(id));
+    }
+
+    /** The old leader may be unable to follow. So it leaves the in-sync replicas, unless that would end the writes. */
+    public ReplicaList inSyncAfterHandover(int minIsr) {
+        ReplicaList isr = partition.isr();
+        return isr.size() == minIsr ? isr : isr.without(partition.leader());
     }
 
     /** A follower needs no time for other reports if it alone misses the leader, and two brokers miss the follower. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.DecidingCluster;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.partition.AlterPartition.Altered;
 import io.ottla.controller.decide.partition.AlterPartition.Member;
 import io.ottla.controller.decide.partition.AlterPartition.Outcome;
@@ -17,7 +18,6 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +77,7 @@ final class AlterPartitionTest {
         propose(isr(1, 2));
         Proposal delayed = isr(1, 2, 3);
         List<Uuid> failed = List.of(DecidingCluster.directory(3));
-        cluster.accept(new BrokerHeartbeat(3, epoch(3), 0, false, false, failed, Optional.empty(), Map.of()));
+        cluster.accept(new BrokerHeartbeat(3, epoch(3), 0, false, false, failed, Optional.empty(), Reach.UNTOLD));
 
         assertThat(propose(delayed)).isEqualTo(new Refused(ErrorCode.INVALID_UPDATE_VERSION));
         assertThat(cluster.partition("t", 0).isr()).isEqualTo(ReplicaList.of(1, 2));

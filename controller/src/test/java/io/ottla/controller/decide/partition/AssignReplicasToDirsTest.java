@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.DecidingCluster;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
@@ -13,7 +14,6 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +85,8 @@ final class AssignReplicasToDirsTest {
     void aDelayedReportOfTheFormerFolderElectsNoReplicaThatLacksRecords() {
         cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
         assign(SECOND, topic, 0);
-        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Map.of()));
+        cluster.accept(
+                new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Reach.UNTOLD));
 
         assign(FIRST, topic, 0);
 
@@ -98,7 +99,7 @@ final class AssignReplicasToDirsTest {
         cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
         assign(SECOND, topic, 0);
         BrokerHeartbeat failure =
-                new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Map.of());
+                new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Reach.UNTOLD);
         cluster.accept(failure);
         cluster.sessions().changeController();
 
@@ -115,7 +116,8 @@ final class AssignReplicasToDirsTest {
         cluster.withTopic("single", List.of(List.of(1)));
         Uuid single = cluster.image().topics().topic("single").id();
         assign(FIRST, single, 0);
-        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(FIRST), Optional.empty(), Map.of()));
+        cluster.accept(
+                new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(FIRST), Optional.empty(), Reach.UNTOLD));
 
         assign(SECOND, single, 0);
 

@@ -102,7 +102,7 @@ final class CommandMessages {
                 .currentMetadataOffset(beat.metadataOffset())
                 .wantFence(beat.wantFence())
                 .wantShutDown(beat.wantShutDown())
-                .unknownTaggedFields(UnreachedField.of(beat.unreached()));
+                .unknownTaggedFields(ReachFields.of(beat.reach()));
         if (version >= FIRST_HEARTBEAT_WITH_OFFLINE_DIRS) {
             request.offlineLogDirs(beat.offlineLogDirs());
         }

@@ -8,6 +8,7 @@ import io.ottla.controller.CommandReply;
 import io.ottla.controller.Metadata;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -16,7 +17,6 @@ import io.ottla.wire.io.Uuid;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +90,7 @@ public final class Membership {
     private boolean isBeatOpen;
     private boolean isBeatDue;
     private boolean isWithdrawn;
-    private Map<Integer, Long> unreached = Map.of();
+    private Reach reach = Reach.UNTOLD;
     private volatile boolean fenced = true;
     private volatile long heardMs;
 
@@ -251,9 +251,9 @@ public final class Membership {
         }
     }
 
-    /** Reports the epochs of the brokers that this one cannot reach, by their ids. Called on the owner. */
-    public void cannotReach(Map<Integer, Long> brokers) {
-        unreached = brokers;
+    /** Reports which brokers this one reaches. Called on the owner. */
+    public void reaches(Reach brokers) {
+        reach = brokers;
         beatNow();
     }
 
@@ -287,7 +287,7 @@ public final class Membership {
                 leaving,
                 List.copyOf(offlineLogDirs),
                 Optional.of(cordonedLogDirs.get()),
-                unreached);
+                reach);
         controller.heartbeat(
                 heartbeat,
                 onOwner(

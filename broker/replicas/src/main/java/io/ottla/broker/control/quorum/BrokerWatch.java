@@ -7,8 +7,9 @@ import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
-import io.ottla.controller.decide.FenceLostBroker;
+import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the controller to fence a broker as soon as its process has ended, so that others lead its partitions. Otherwise
+ * Asks the controller to relieve a broker as soon as its port has closed, so that others lead its partitions. Otherwise
  * the controller would wait until the broker's session ends ({@code broker.session.timeout.ms}).
  *
  * <p>The watched port is that of the listener between brokers. Other listeners may lie behind proxies, whose ports say
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * date:
  *
  * <pre>
- *   the port is still closed                                      ─► FenceLostBroker
+ *   the port is still closed                                      ─► RelieveBroker
  *   the port is open again                                        ─► DoubtBroker
  *   another controller has kept the broker for a whole session    ─► nothing
  * </pre>
@@ -167,7 +168,9 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
             boolean hasSentHeartbeats = active.untilMs() - Math.max(active.fromMs(), closedMs) > sessionMs;
             isReporting = watched.get(id) == this && !hasSentHeartbeats;
             if (isReporting) {
-                controller.submit(hasEnded() ? new FenceLostBroker(id, epoch) : new DoubtBroker(id, epoch), this);
+                controller.submit(
+                        hasEnded() ? new RelieveBroker(id, epoch, Doubt.PORT_CLOSED) : new DoubtBroker(id, epoch),
+                        this);
             }
         }
 

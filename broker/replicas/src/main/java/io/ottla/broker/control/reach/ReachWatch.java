@@ -3,6 +3,7 @@ package io.ottla.broker.control.reach;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.image.BrokerRegistration;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class ReachWatch {
      */
     private static final int ROUNDS_OF_TURN = 3;
 
+    /** With longer rounds, a broker would count as answering for longer than a short session. */
+    private static final int WITNESS_ROUND_MAX_MS = 500;
+
     private final Supplier<Collection<BrokerRegistration>> others;
     private final IntFunction<Optional<PeerAddress>> addresses;
     private final Answers answers;
@@ -34,6 +38,7 @@ public final class ReachWatch {
     private final int roundMs;
     private final Silences silences = new Silences();
     private long round;
+    private Reach told = Reach.UNTOLD;
 
     private volatile Map<Integer, Long> unreached = Map.of();
 
@@ -80,9 +85,9 @@ public final class ReachWatch {
     /**
      * Ends a round now, and at intervals until the shard ends.
      *
-     * @param onChange gets the epochs of the unreachable brokers, by their ids
+     * @param onChange gets the news for the controller
      */
-    public void check(ShardTurn turn, Consumer<Map<Integer, Long>> onChange) {
+    public void check(ShardTurn turn, Consumer<Reach> onChange) {
         turn.timers().at(turn.nowMs() + roundMs, nowMs -> check(turn, onChange));
         Map<Integer, Long> active = new TreeMap<>();
         others.get().forEach(broker -> active.put(broker.id(), broker.epoch()));
@@ -99,8 +104,13 @@ public final class ReachWatch {
         Map<Integer, Long> before = unreached;
         unreached = silences.unreached();
         if (!unreached.equals(before)) {
-            onChange.accept(unreached);
+
             log(before.keySet(), active.keySet());
+        }
+        Reach reach = new Reach(silences.missed(), roundMs <= WITNESS_ROUND_MAX_MS ? silences.answering() : Set.of());
+        if (!reach.equals(told)) {
+            told = reach;
+            onChange.accept(reach);
         }
     }
 

@@ -11,8 +11,9 @@ import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
+import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
-import io.ottla.controller.decide.FenceLostBroker;
+import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
@@ -45,7 +46,7 @@ class BrokerWatchTest {
     private static final int BROKER = 2;
     private static final int EPOCH = 5;
     private static final int SESSION_MS = 9_000;
-    private static final FenceLostBroker FENCE = new FenceLostBroker(BROKER, EPOCH);
+    private static final RelieveBroker FENCE = new RelieveBroker(BROKER, EPOCH, Doubt.PORT_CLOSED);
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Standby controller = new Standby();

@@ -6,8 +6,10 @@ import io.ottla.controller.image.ReplicaList;
 public final class CountedReplicas {
     private CountedReplicas() {}
 
-    /** @param partition has several replicas, and this broker leads it */
+    /** @param partition is led by this broker */
     public static ReplicaList of(Partition partition) {
-        return partition.replication().counted();
+        return partition.replication() == null
+                ? ReplicaList.of(partition.leadership().leaderId())
+                : partition.replication().counted();
     }
 }

@@ -1,7 +1,7 @@
 package io.ottla.broker.api.control;
 
 import io.ottla.broker.api.CommandHandler;
-import io.ottla.broker.control.link.UnreachedField;
+import io.ottla.broker.control.link.ReachFields;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.ActiveController;
@@ -41,7 +41,7 @@ public record BrokerHeartbeatHandler(ActiveController controller)
                 request.wantShutDown(),
                 request.offlineLogDirs(),
                 Optional.ofNullable(request.cordonedLogDirs()),
-                UnreachedField.in(request.unknownTaggedFields()));
+                ReachFields.in(request.unknownTaggedFields()));
     }
 
     @Override

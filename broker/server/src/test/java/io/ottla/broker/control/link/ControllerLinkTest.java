@@ -18,6 +18,7 @@ import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
 import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.Reach;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.partition.AlterPartition;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
@@ -115,7 +116,7 @@ class ControllerLinkTest {
         Result<BrokerHeartbeat.Reply> heard = new Result<>();
         through.link.heartbeat(
                 new BrokerHeartbeat(
-                        BROKER, epoch, Long.MAX_VALUE, false, false, List.of(), Optional.of(List.of()), Map.of()),
+                        BROKER, epoch, Long.MAX_VALUE, false, false, List.of(), Optional.of(List.of()), Reach.UNTOLD),
                 heard);
         assertThat(heard.get()).isEqualTo(new BrokerHeartbeat.Reply(true, false, false, false));
         return epoch;

@@ -42,6 +42,7 @@ final class Accidents {
 
     enum Kind {
         LOAD(1),
+        FALSE_ALARM(3),
         SILENCE(1),
         BLOCKED_PORT(2),
         WRONG_MTU(2),
@@ -98,6 +99,7 @@ final class Accidents {
         cluster.log().trace(kind + " with node " + victim.id);
         int withinMs = switch (kind) {
             case LOAD -> load();
+            case FALSE_ALARM -> new FalseAlarms(cluster).accident(victim.id);
             case SILENCE -> silence();
             case BLOCKED_PORT -> new LinkFaults(cluster).accident(victim.id);
             case WRONG_MTU -> new LinkFaults(cluster).wrongMtu(victim.id);

@@ -28,6 +28,9 @@ final class SimulatedNetwork {
     /** The size of the largest message that passes, for the links with a wrong MTU. */
     private final Map<Link, Integer> bytesMax = new HashMap<>();
 
+    /** The time that each message takes longer, for the slow links. */
+    private final Map<Link, Integer> delaysMs = new HashMap<>();
+
     /** What becomes of the messages that wait at a cut. */
     private final List<Runnable> whenMended = new ArrayList<>();
 
@@ -71,7 +74,8 @@ final class SimulatedNetwork {
             return;
         }
         int longestMs = isLossy && random.nextInt(20) == 0 ? LONG_DELAY_MAX_MS : DELAY_MAX_MS;
-        later(1 + random.nextInt(longestMs), () -> {
+        int slowMs = delaysMs.isEmpty() ? 0 : delaysMs.getOrDefault(new Link(from, to), 0);
+        later(1L + slowMs + random.nextInt(longestMs), () -> {
             if (isOpen(from, to)) {
                 delivery.run();
             } else {
@@ -120,6 +124,11 @@ final class SimulatedNetwork {
         bytesMax.put(new Link(from, to), bytes);
     }
 
+    /** Delays each message from one address to another, as a saturated link does. */
+    void slowDown(int from, int to, int delayMs) {
+        delaysMs.put(new Link(from, to), delayMs);
+    }
+
     boolean isTooLarge(int from, int to, IntSupplier bytes) {
         Integer limit = bytesMax.isEmpty() ? null : bytesMax.get(new Link(from, to));
         return limit != null && bytes.getAsInt() > limit;
@@ -149,6 +158,7 @@ final class SimulatedNetwork {
         cuts.clear();
         blocks.clear();
         bytesMax.clear();
+        delaysMs.clear();
         whenMended.forEach(time.events::execute);
         whenMended.clear();
     }

@@ -57,6 +57,11 @@ final class SimulatedPort {
         answer();
     }
 
+    /** Refuses the connections of the watchers alone, as a firewall or a proxy before the controllers may. */
+    void refuseWatchers() {
+        watchers.forEach(watcher -> watcher.accept(false));
+    }
+
     void fallSilent() {
         accepting = Optional.empty();
     }
