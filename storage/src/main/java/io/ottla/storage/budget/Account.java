@@ -6,6 +6,9 @@ public final class Account {
     private final StateKind kind;
     private long bytes;
 
+    /** At most {@link #bytes}. */
+    private long inheritedBytes;
+
     Account(StateBudget budget, StateKind kind) {
         this.budget = budget;
         this.kind = kind;
@@ -46,10 +49,24 @@ public final class Account {
         change(nowBytes, true);
     }
 
+    /** Does the same as {@link #setStored}, for state that another node usually keeps. */
+    public void setInherited(long nowBytes) {
+        inherit(nowBytes);
+        setStored(nowBytes);
+    }
+
+    private void inherit(long nowBytes) {
+        budget.countInherited(nowBytes - inheritedBytes);
+        inheritedBytes = nowBytes;
+    }
+
     private void change(long nowBytes, boolean isStored) {
         if (nowBytes != bytes) {
             budget.count(kind, nowBytes - bytes, isStored);
             bytes = nowBytes;
+        }
+        if (nowBytes < inheritedBytes) {
+            inherit(nowBytes);
         }
     }
 

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  *   <li>A thing that exists may grow while it is small beside the rest of the reserve. So a group gets its members back
  *       after a restart, and the largest groups are refused first.
  * </ul>
+ *
+ * <p>State that the node keeps in place of another node raises the limit, by half at most. So a failover takes no room
+ * from clients. The heap needs no more for this than for a failover to a node whose budget is spent.
  */
 public final class StateBudget {
     /** The key that sets the limit. */
@@ -41,10 +44,11 @@ public final class StateBudget {
     private static final StateKind[] KINDS = StateKind.values();
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
 
-    private final long limitBytes;
+    private final long ownLimitBytes;
     private final long reserveBytes;
     private final Consumer<StateKind> onRefusal;
     private final AtomicLong total = new AtomicLong();
+    private final AtomicLong inheritedBytes = new AtomicLong();
     private final Map<StateKind, Counts> counts = new EnumMap<>(StateKind.class);
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -59,7 +63,7 @@ public final class StateBudget {
     /** @param onRefusal called for each refusal, on the thread that asked */
     public StateBudget(long limitBytes, Consumer<StateKind> onRefusal) {
         this.onRefusal = onRefusal;
-        this.limitBytes = limitBytes;
+        this.ownLimitBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVES_IN_LIMIT;
         for (StateKind kind : KINDS) {
             counts.put(kind, new Counts());
@@ -84,7 +88,7 @@ public final class StateBudget {
     /** Tells if the node may keep a new thing, such as a group or a producer. Counts and logs a refusal. */
     public boolean admitsNew(StateKind kind, long bytes) {
         boolean isAdmitted = fits(bytes)
-                || (usedBytes(kind) + bytes <= limitBytes / 2
+                || (usedBytes(kind) + bytes <= limitBytes() / 2
                         && counts.get(kind).spentBytes.get() + bytes <= reserveBytes / 2);
         return isAdmitted || refuse(kind);
     }
@@ -104,7 +108,7 @@ public final class StateBudget {
 
     /** Tells if so many more bytes stay within the limit. For state that a client can do without, such as a cache. */
     public boolean fits(long bytes) {
-        return bytes <= 0 || total.get() + bytes <= limitBytes;
+        return bytes <= 0 || total.get() + bytes <= limitBytes();
     }
 
     private boolean refuse(StateKind kind) {
@@ -130,12 +134,12 @@ public final class StateBudget {
         String causeAndAdvice = isTight(usedBytes())
                 ? ", with " + size(usedBytes(largest)) + " for " + largest.words() + ". " + largest.advice()
                 : ", and this request needs more than the rest. Ask for less";
-        return "Its state takes " + size(usedBytes()) + " of " + size(limitBytes) + causeAndAdvice + ", or raise " + KEY
-                + ", which follows OTTLA_HEAP by default";
+        return "Its state takes " + size(usedBytes()) + " of " + size(limitBytes()) + causeAndAdvice + ", or raise "
+                + KEY + ", which follows OTTLA_HEAP by default";
     }
 
     private boolean isTight(long bytes) {
-        return bytes > limitBytes / 100 * WARNING_PERCENT;
+        return bytes > limitBytes() / 100 * WARNING_PERCENT;
     }
 
     private static String size(long bytes) {
@@ -146,6 +150,7 @@ public final class StateBudget {
     void count(StateKind kind, long bytes, boolean isStored) {
         counts.get(kind).usedBytes.addAndGet(bytes);
         long now = total.addAndGet(bytes);
+        long limitBytes = limitBytes();
         if (now > limitBytes && !isStored) {
             counts.get(kind).spentBytes.accumulateAndGet(Math.min(bytes, now - limitBytes), StateBudget::sumFromZero);
         } else if (now <= limitBytes && now - bytes > limitBytes) {
@@ -165,8 +170,12 @@ public final class StateBudget {
         return Math.max(0, one + other);
     }
 
+    void countInherited(long bytes) {
+        inheritedBytes.addAndGet(bytes);
+    }
+
     public long limitBytes() {
-        return limitBytes;
+        return ownLimitBytes + Math.min(inheritedBytes.get(), ownLimitBytes / 2);
     }
 
     public long usedBytes() {

@@ -35,6 +35,16 @@ class StateBudgetTest {
     }
 
     @Test
+    void inheritedStateRaisesTheLimitByHalfAtMostWhileItStays() {
+        groups.setInherited(LIMIT);
+        assertThat(budget.limitBytes()).isEqualTo(LIMIT * 3 / 2);
+
+        groups.set(THING);
+        groups.set(LIMIT);
+        assertThat(budget.limitBytes()).isEqualTo(LIMIT + THING);
+    }
+
+    @Test
     void aRequestThatIsTooLargeAloneIsNotToldToDeleteAnything() {
         assertThat(groups.admitsNew(2 * LIMIT)).isFalse();
 

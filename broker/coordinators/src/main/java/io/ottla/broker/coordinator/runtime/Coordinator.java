@@ -121,7 +121,11 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                     replay(transactional -> transactional.endTransaction(end.producerId(), end.committed()));
             }
         }
-        account.setStored(machine.heapBytes());
+        if (partition.leadership().standsIn()) {
+            account.setInherited(machine.heapBytes());
+        } else {
+            account.setStored(machine.heapBytes());
+        }
     }
 
     /**

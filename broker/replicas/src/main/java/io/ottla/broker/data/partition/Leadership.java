@@ -47,6 +47,11 @@ public record Leadership(int leaderId, boolean leads, int epoch, Standing standi
         return standing != Standing.ALONE;
     }
 
+    /** True if this broker leads in place of the preferred leader. */
+    public boolean standsIn() {
+        return followed != null && followed.registration().replicas().get(0) != leaderId;
+    }
+
     public boolean inSync() {
         return standing != Standing.OUT_OF_SYNC;
     }
