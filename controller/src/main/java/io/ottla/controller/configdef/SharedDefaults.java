@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,12 +56,28 @@ public record SharedDefaults(Map<String, String> replaced, List<Difference> diff
                                 all.put(broker.id(), file.at(image, broker.id()).topicDefaults()));
             }
         }
+        Set<Integer> retired = retired(image);
+        // One other broker always counts, or a mistake in the own settings would have the majority.
+        if (!retired.containsAll(all.keySet())) {
+            all.keySet().removeAll(retired);
+        }
         if (all.values().stream().allMatch(defaults -> defaults.equals(own.topicDefaults()))) {
             return SAME;
         }
         all.put(brokerId, own.topicDefaults());
         Comparison comparison = new Comparison(own, all);
         return new SharedDefaults(comparison.replaced(), comparison.differences());
+    }
+
+    /** The brokers that are down and have no replicas. Their defaults must not keep the others from deleting. */
+    public static Set<Integer> retired(ClusterImage image) {
+        Set<Integer> ids = new TreeSet<>();
+        for (BrokerRegistration broker : image.nodes().allBrokers()) {
+            if (broker.fenced() && image.footprint().ofReplicasOn(broker.id()) == 0) {
+                ids.add(broker.id());
+            }
+        }
+        return ids;
     }
 
     /** Returns the settings of a topic, together with the replaced defaults that it does not override. */

@@ -82,6 +82,9 @@ public record ClusterView(
 
     /** True if a broker has registered or was removed, or if the configuration of any broker has changed. */
     private boolean mayChangeDefaults(ClusterImage changed, ImageDelta delta) {
+        if (!SharedDefaults.retired(image).equals(SharedDefaults.retired(changed))) {
+            return true;
+        }
         for (int id : delta.brokers()) {
             BrokerRegistration before = image.nodes().broker(id);
             BrokerRegistration after = changed.nodes().broker(id);

@@ -86,6 +86,21 @@ class WrongDefaultsTest {
     }
 
     @Test
+    void aRetiredBrokerDoesNotCount() {
+        cluster.grow();
+        restart(2, SHORT);
+        restart(3, SHORT);
+        letLead(2);
+        cluster.run(ROUNDS_MS);
+        assertThat(log(2).sizeBytes()).isPositive();
+
+        cluster.host(4).kill();
+        cluster.run(ROUNDS_MS);
+
+        assertThat(log(2).sizeBytes()).isZero();
+    }
+
+    @Test
     void followersKeepWhatTheirLeaderKeeps() {
         long bytes = log(1).sizeBytes();
 
