@@ -45,6 +45,10 @@ final class ClockJudge {
 
     private TrustedTime alone(long ownOffsetMs, Testimony others, long steadyMs) {
         if (run == null || !TrustedTime.agree(ownOffsetMs, run.offsetMs())) {
+            if (run != null && trusted.isShownBy(run.offsetMs())) {
+                // No majority can judge this jump. The machine may have slept.
+                trusted = new TrustedTime(Basis.ONE_CLOCK, trusted.offsetMs());
+            }
             run = new Run(ownOffsetMs, steadyMs);
         }
         boolean startsWithoutWitness = trusted.basis() == Basis.NONE && others.fenced() == 0;

@@ -135,6 +135,16 @@ class TrustedTimeTest {
     }
 
     @Test
+    void theOnlyRunningBrokerStampsNothingInThePastAfterItsMachineHasSlept() {
+        compare(RIGHT, told(RIGHT, RIGHT));
+        compare(RIGHT, DOWN);
+
+        compare(AHEAD, DOWN);
+
+        assertTimes(AHEAD, AHEAD, RIGHT);
+    }
+
+    @Test
     void aSingleNodeAcceptsAJumpAfterTheWait() {
         compare(RIGHT, Testimony.NOBODY);
         assertTimes(RIGHT, RIGHT, RIGHT);

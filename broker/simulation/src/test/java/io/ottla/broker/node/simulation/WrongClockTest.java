@@ -3,12 +3,14 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.decide.token.CreateDelegationToken;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.SecurityImage.DelegationToken;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,6 +136,24 @@ class WrongClockTest {
         assertThat(controller.image().security().tokens().values())
                 .extracting(DelegationToken::owner)
                 .containsExactly("User:lasting");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {8 * 3_600_000, -600_000})
+    void aJumpOfAllClocksStopsNoClient(long byMs) {
+        cluster.found();
+        cluster.run(2_000);
+        List<PartitionRegistration> before = new FalseAlarms(cluster).partitions();
+
+        cluster.hosts().forEach(host -> host.clock.setOffBy(byMs));
+
+        for (int second = 0; second < 3; second++) {
+            BooleanSupplier progress = cluster.clients().progress(SimulatedClient.class);
+            cluster.run(1_000);
+            assertThat(progress.getAsBoolean()).isTrue();
+            assertThat(cluster.hosts()).noneMatch(this::isDoubted);
+        }
+        assertThat(new FalseAlarms(cluster).partitions()).isEqualTo(before);
     }
 
     @Test
