@@ -104,7 +104,7 @@ final class BrokerRole {
                 tierReads,
                 shares,
                 replication,
-                new ReachWiring(node, network, membership, replication, service.views()),
+                new ReachWiring(node, network, membership, replication, service.views(), stalls),
                 repair,
                 scrub,
                 new BalanceWiring(node, network, replication.others()),

@@ -23,6 +23,7 @@ final class ReachWiring implements BrokerPart {
     private final MembershipWiring membership;
     private final ReplicationWiring replication;
     private final ClusterViews views;
+    private final StallWiring stalls;
     private volatile Optional<ReachWatch> watch = Optional.empty();
 
     ReachWiring(
@@ -30,12 +31,14 @@ final class ReachWiring implements BrokerPart {
             NetworkWiring network,
             MembershipWiring membership,
             ReplicationWiring replication,
-            ClusterViews views) {
+            ClusterViews views,
+            StallWiring stalls) {
         this.node = node;
         this.network = network;
         this.membership = membership;
         this.replication = replication;
         this.views = views;
+        this.stalls = stalls;
     }
 
     @Override
@@ -49,8 +52,8 @@ final class ReachWiring implements BrokerPart {
         int patienceMs = HeartbeatSettings.allowsShortSessions(node.settings())
                 ? PATIENCE_MS
                 : node.settings().controller().brokerSessionTimeoutMs();
-        var started =
-                new ReachWatch(() -> active(others), others::addressOf, replication.answers(), probes, patienceMs);
+        var started = new ReachWatch(
+                () -> active(others), stalls::hungOthers, others::addressOf, replication.answers(), probes, patienceMs);
         node.metrics()
                 .gauge(
                         MetricName.of("unreachable_brokers"),

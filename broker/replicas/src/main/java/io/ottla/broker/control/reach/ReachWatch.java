@@ -32,6 +32,7 @@ public final class ReachWatch {
     private static final int WITNESS_ROUND_MAX_MS = 500;
 
     private final Supplier<Collection<BrokerRegistration>> others;
+    private final Supplier<Set<Integer>> hung;
     private final IntFunction<Optional<PeerAddress>> addresses;
     private final Answers answers;
     private final Probes probes;
@@ -44,17 +45,20 @@ public final class ReachWatch {
 
     /**
      * @param others returns the other active brokers
+     * @param hung returns the ids of the brokers whose disks hang. Their answers do not show that they serve
      * @param addresses takes a broker's id, and returns its address for other brokers
      * @param connections for the probes alone, which must not wait behind other requests
      * @param patienceMs the silence after which a broker counts as unreachable
      */
     public ReachWatch(
             Supplier<Collection<BrokerRegistration>> others,
+            Supplier<Set<Integer>> hung,
             IntFunction<Optional<PeerAddress>> addresses,
             Answers answers,
             PeerCalls connections,
             int patienceMs) {
         this.others = others;
+        this.hung = hung;
         this.addresses = addresses;
         this.answers = answers;
         this.probes = new Probes(connections, answers, Math.max(1, patienceMs / 2));
@@ -107,7 +111,9 @@ public final class ReachWatch {
 
             log(before.keySet(), active.keySet());
         }
-        Reach reach = new Reach(silences.missed(), roundMs <= WITNESS_ROUND_MAX_MS ? silences.answering() : Set.of());
+        Set<Integer> answering = new TreeSet<>(roundMs <= WITNESS_ROUND_MAX_MS ? silences.answering() : Set.of());
+        answering.removeAll(hung.get());
+        Reach reach = new Reach(silences.missed(), answering);
         if (!reach.equals(told)) {
             told = reach;
             onChange.accept(reach);

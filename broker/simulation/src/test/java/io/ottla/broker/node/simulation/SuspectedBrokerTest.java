@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -143,6 +144,21 @@ class SuspectedBrokerTest {
         cluster.runUntil("writes go on", 2_000, cluster.clients().progress(SimulatedWriter.class));
         cluster.runUntil("the fence", isKilled ? 3_000 : 6_000, this::isFenced);
         assertThat(partition("followed").partitionEpoch()).isOne();
+    }
+
+    @Test
+    void answersDoNotProtectABrokerWhoseDiskHangs() {
+        create(ClusterClients.PLAIN, controller, suspect, third);
+        cluster.operator().configure(ClusterClients.PLAIN, "flush.messages", "1");
+        cluster.run(1_000);
+        SimulatedProcess node = cluster.running(controller).orElseThrow();
+
+        new SickDisks(cluster).delay(node, SimulatedDisk.Operation.FORCE, StoredFiles.ROOT, SickDisks.HANG_MS);
+
+        cluster.runUntil(
+                "another broker leads",
+                8_000,
+                () -> partition(ClusterClients.PLAIN).leader() != controller);
     }
 
     @Test
