@@ -2,10 +2,10 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.SimulatedMemory;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.ProduceRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -99,7 +99,10 @@ final class ReceivedRequests {
 
         Received(SentRequest request) {
             this.request = request;
-            this.bytes = request.api() == ApiKey.PRODUCE ? PRODUCE_BYTES : OTHER_BYTES;
+            // A transaction's batches keep their memory until the coordinator answers. If they are large, the real
+            // listener still reads the fetches behind them, which this single queue cannot do.
+            boolean isLarge = request.body() instanceof ProduceRequest produce && produce.transactionalId() == null;
+            this.bytes = isLarge ? PRODUCE_BYTES : OTHER_BYTES;
         }
 
         @Override

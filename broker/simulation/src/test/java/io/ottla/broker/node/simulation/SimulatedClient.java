@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A client in a {@link SimulatedCluster}. It sends one request at a time to the leader of a partition. It learns the
- * leader from the brokers that it can reach.
+ * A client in a {@link SimulatedCluster}. It sends requests to the leader of a partition, by default one at a time. It
+ * learns the leader from the brokers that it can reach.
  */
 abstract class SimulatedClient {
 
@@ -38,15 +38,22 @@ abstract class SimulatedClient {
     final int address;
 
     private final Map<PartitionId, Leader> leaders = new HashMap<>();
-    /** The number of the request whose answer the client awaits; 0 when it awaits none. */
-    private long awaited;
 
+    /** The latest connection to each broker. */
+    private final Map<Integer, ClientConnection> connections = new HashMap<>();
+
+    /** The requests that have yet to time out. */
+    private final Map<Long, Request> requests = new HashMap<>();
+
+    private boolean hasEnded;
     private long sent;
-    private long sentMs;
+    private long answeredSentMs;
     private long successSentMs;
     private long goesOnAtMs;
 
     private record Leader(int brokerId, int epoch) {}
+
+    private record Request(ClientConnection connection, long sentMs) {}
 
     SimulatedClient(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -59,9 +66,23 @@ abstract class SimulatedClient {
     /** Sends a request to the leader. */
     abstract void send(SimulatedProcess to, long request);
 
-    /** Notes that the last request has completed a piece of the client's work. */
+    /** Lets the application hand over work. Called once in a step. */
+    void takeWork() {}
+
+    /** True if a request for {@link #target} may leave now. */
+    boolean hasRequest() {
+        return connections.values().stream().allMatch(ClientConnection::isIdle);
+    }
+
+    /** Notes that the next request leaves the client. {@link #send} is called when it arrives. */
+    void leaves(long request) {}
+
+    /** Notes that a request will get no answer. */
+    void lost(long request) {}
+
+    /** Notes that the request that was just answered has completed a piece of the client's work. */
     final void succeeded() {
-        successSentMs = sentMs;
+        successSentMs = Math.max(successSentMs, answeredSentMs);
     }
 
     final boolean hasSucceededSince(long timeMs) {
@@ -70,7 +91,8 @@ abstract class SimulatedClient {
 
     /** The client sends nothing more, and takes no answer. */
     final void end() {
-        awaited = -1;
+        hasEnded = true;
+        connections.values().forEach(this::close);
     }
 
     /** The newest leader epoch that the client has heard of. */
@@ -78,32 +100,66 @@ abstract class SimulatedClient {
         return leaders.get(target()).epoch();
     }
 
-    /** Sends the next request, unless one is on its way. */
+    /** Sends the requests that may leave. */
     final void step() {
-        if (awaited != 0 || cluster.network().nowMs() < goesOnAtMs) {
+        if (hasEnded || cluster.network().nowMs() < goesOnAtMs) {
             return;
         }
-        askForLeader();
-        Leader leader = leaders.get(target());
-        if (leader == null || leader.brokerId() < 0) {
-            rest();
-            return;
+        takeWork();
+        while (hasRequest()) {
+            askForLeader();
+            Leader leader = leaders.get(target());
+            if (leader == null || leader.brokerId() < 0) {
+                rest();
+                return;
+            }
+            sendTo(leader.brokerId());
         }
-        long request = ++sent;
-        awaited = request;
-        sentMs = cluster.network().nowMs();
-        int to = leader.brokerId();
-        cluster.network().send(address, to, () -> arrive(to, request), () -> {});
-        cluster.network().later(cluster.plan().pace().requestTimeoutMs, () -> takes(request));
     }
 
-    private void arrive(int broker, long request) {
+    private void sendTo(int broker) {
+        ClientConnection connection = connections.compute(
+                broker, (id, last) -> last == null || last.isIdle() ? new ClientConnection() : last);
+        long request = ++sent;
+        requests.put(request, new Request(connection, cluster.network().nowMs()));
+        connection.requests.expect(request);
+        connection.answers.expect(request);
+        leaves(request);
+        Runnable arrival = () -> arrive(broker, connection, request);
+        cluster.network().send(address, broker, () -> connection.requests.arrive(request, arrival), () -> {});
+        cluster.network().later(cluster.plan().pace().requestTimeoutMs, () -> {
+            requests.remove(request);
+            if (connection.answers.expects(request)) {
+                close(connection);
+            }
+        });
+    }
+
+    private void arrive(int broker, ClientConnection connection, long request) {
         if (cluster.host(broker).brokerPort.isClosed()) {
-            takes(request);
+            connection.reset();
+            close(connection);
             rest();
-        } else if (!isStuckAt(broker)) {
-            cluster.running(broker).ifPresent(there -> send(there, request));
+            return;
         }
+        cluster.running(broker)
+                .filter(there -> there.isServing() && !isStuckAt(broker) && connection.reaches(there))
+                .ifPresentOrElse(there -> send(there, request), connection::reset);
+    }
+
+    private void close(ClientConnection connection) {
+        connection.answers.drop().forEach(this::lost);
+    }
+
+    /** The connection of a request that is leaving. */
+    final ClientConnection connectionOf(long request) {
+        return requests.get(request).connection();
+    }
+
+    /** Tells the client that the broker has closed a connection. */
+    final void closedBy(SimulatedProcess broker, ClientConnection connection) {
+        connection.reset();
+        cluster.network().send(broker.id, address, () -> close(connection), () -> {});
     }
 
     /** True if the network drops the client's requests to this broker for their size. */
@@ -140,23 +196,16 @@ abstract class SimulatedClient {
 
     /** Brings an answer to the client. It is dropped if the client no longer waits for it. */
     final void answer(SimulatedProcess from, long request, Runnable handling) {
+        Request asked = requests.get(request);
+        if (asked == null) {
+            return;
+        }
+        Runnable delivery = () -> {
+            answeredSentMs = asked.sentMs();
+            handling.run();
+        };
         cluster.network()
-                .send(
-                        from.id,
-                        address,
-                        () -> {
-                            if (takes(request)) {
-                                handling.run();
-                            }
-                        },
-                        () -> {});
-    }
-
-    /** Ends the wait for a request's answer. Returns false if the client no longer waits for it. */
-    private boolean takes(long request) {
-        boolean current = awaited == request;
-        awaited = current ? 0 : awaited;
-        return current;
+                .send(from.id, address, () -> asked.connection().answers.arrive(request, delivery), () -> {});
     }
 
     /** Pauses the client after an expected error. Any other error fails the test. */

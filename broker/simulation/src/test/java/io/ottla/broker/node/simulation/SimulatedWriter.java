@@ -4,44 +4,50 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.message.ProduceRequest;
-import io.ottla.wire.message.ProduceResponse;
-import io.ottla.wire.message.ProduceResponse.PartitionProduceResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An idempotent producer with acks=all in a {@link SimulatedCluster}. It repeats a batch until a broker acknowledges
- * it.
+ * An idempotent producer with acks=all in a {@link SimulatedCluster}. It repeats its {@link OpenBatches} until a broker
+ * acknowledges them. Now and then it takes a new id, since a partition cannot check the order of an unknown producer.
  */
 final class SimulatedWriter extends SimulatedClient {
     private static final int RECORDS_MAX = 3;
+    private static final int BURST_ONE_IN = 12;
+    private static final int NEW_ID_ONE_IN = 6;
 
     /** Far above the producer ids that the cluster hands out. */
     private static final long OWN_IDS = 1L << 50;
 
-    private final PartitionId partition;
-    private final long producerId;
-    /**
-     * The offset of each acknowledged batch; -1 if the answer named no offset. The key is the batch's first sequence
-     * number.
-     */
-    private final TreeMap<Integer, Long> acknowledged = new TreeMap<>();
+    private static final long IDS_PER_WRITER = 1L << 24;
 
+    private final PartitionId partition;
+    private final OpenBatches open = new OpenBatches(this);
+
+    /** All batches, in the order in which the application handed them over. */
+    private final List<BatchId> made = new ArrayList<>();
+
+    private final Map<BatchId, Long> acknowledgedOffsets = new LinkedHashMap<>();
+
+    private long producerId;
     private int sequence;
-    private int records = 1;
+    private int recordsMade;
     private int paddingBytes;
+
+    private record BatchId(long producerId, int sequence) {}
 
     SimulatedWriter(SimulatedCluster cluster, PartitionId partition) {
         super(cluster);
         this.partition = partition;
-        this.producerId = OWN_IDS + address;
+        this.producerId = OWN_IDS + address * IDS_PER_WRITER;
     }
 
     @Override
@@ -55,61 +61,79 @@ final class SimulatedWriter extends SimulatedClient {
     }
 
     @Override
-    void send(SimulatedProcess to, long request) {
-        String[] values = new String[records];
-        for (int i = 0; i < records; i++) {
-            values[i] = "record " + (sequence + i) + " of " + producerId;
+    void takeWork() {
+        if (open.isEmpty()) {
+            if (cluster.random().nextInt(NEW_ID_ONE_IN) == 0) {
+                producerId++;
+                sequence = 0;
+            }
+            paddingBytes = cluster.clients().paddingBytes();
+            addBatch();
         }
+        if (open.room() > 0 && cluster.random().nextInt(BURST_ONE_IN) == 0) {
+            for (int more = 1 + cluster.random().nextInt(open.room()); more > 0; more--) {
+                addBatch();
+            }
+        }
+    }
+
+    private void addBatch() {
+        int records = 1 + cluster.random().nextInt(cluster.clients().hasHotKey() ? 3 * RECORDS_MAX : RECORDS_MAX);
+        int first = recordsMade;
+        String[] values = new String[records];
+        Arrays.setAll(values, index -> "record " + (first + index) + " of " + producerId);
         values[0] += " ".repeat(paddingBytes);
-        ProduceRequest produce = Requests.produceRequest(
-                -1,
-                "",
-                partition.partition(),
-                Records.records(cluster.clients()
-                        .batchOf(sequence, sequence, values)
-                        .producer(producerId, (short) 0, sequence)));
-        produce.topicData().getFirst().topicId(partition.topicId());
-        to.<ProduceResponse>handle(ApiKey.PRODUCE, 13, produce, response -> {
-            PartitionProduceResponse result =
-                    response.responses().getFirst().partitionResponses().getFirst();
-            answer(to, request, () -> answered(result, to));
+        BatchId id = new BatchId(producerId, sequence);
+        made.add(id);
+        sequence += records;
+        recordsMade += records;
+        open.add(partition, () -> requestOf(id, first, values), offset -> {
+            acknowledgedOffsets.put(id, offset);
+            succeeded();
         });
     }
 
-    private void answered(PartitionProduceResponse result, SimulatedProcess from) {
-        ErrorCode error = ErrorCode.forCode(result.errorCode());
-        if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
-                && !cluster.metadata().leads(from.id, partition)) {
-            // Another broker leads now. This one does not know it yet, and lacks batches that the new leader has.
-            failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-            return;
-        }
-        if (error != ErrorCode.NONE && error != ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
-            failed(error);
-            return;
-        }
-        acknowledged.put(sequence, error == ErrorCode.NONE ? result.baseOffset() : -1);
-        succeeded();
-        sequence += records;
-        records = 1 + cluster.random().nextInt(cluster.clients().hasHotKey() ? 3 * RECORDS_MAX : RECORDS_MAX);
-        paddingBytes = cluster.clients().paddingBytes();
+    private ProduceRequest requestOf(BatchId id, int first, String[] values) {
+        var batch = cluster.clients().batchOf(first, first, values).producer(id.producerId(), (short) 0, id.sequence());
+        return Requests.produceRequest(-1, "", partition.partition(), Records.records(batch));
     }
 
-    /** Checks that the log has each acknowledged batch once, in order. The batch that is being sent may follow. */
+    @Override
+    boolean hasRequest() {
+        return open.nextTarget().isPresent();
+    }
+
+    @Override
+    void leaves(long request) {
+        open.leaves(request);
+    }
+
+    @Override
+    void lost(long request) {
+        open.lost(request);
+    }
+
+    @Override
+    void send(SimulatedProcess to, long request) {
+        open.send(to, request, this::failed);
+    }
+
+    /** Checks that the log has the batches once, in order and without a gap, and each acknowledged one at its offset. */
     void check(Map<Long, ByteBuffer> log) {
-        List<Integer> sequences = new ArrayList<>();
+        List<BatchId> stored = new ArrayList<>();
+        Map<BatchId, Long> offsets = new HashMap<>();
         new TreeMap<>(log).forEach((offset, bytes) -> {
             RecordBatch batch = RecordBatch.at(bytes, 0);
-            if (batch.producerId() == producerId) {
-                sequences.add(batch.baseSequence());
-                long told = acknowledged.getOrDefault(batch.baseSequence(), -1L);
-                assertThat(told).as("offset of batch %s", batch.baseSequence()).isIn(-1L, offset);
+            if (batch.producerId() / IDS_PER_WRITER == producerId / IDS_PER_WRITER) {
+                stored.add(new BatchId(batch.producerId(), batch.baseSequence()));
+                offsets.put(stored.getLast(), offset);
             }
         });
-        List<Integer> expected = new ArrayList<>(acknowledged.keySet());
-        if (sequences.size() > expected.size()) {
-            expected.add(sequence);
-        }
-        assertThat(sequences).as("batches of a producer in %s", partition).isEqualTo(expected);
+        assertThat(stored)
+                .as("batches of a producer in %s", partition)
+                .isEqualTo(made.subList(0, Math.min(stored.size(), made.size())));
+        acknowledgedOffsets.forEach((id, offset) -> assertThat(offsets.get(id))
+                .as("offset of the acknowledged %s in %s", id, partition)
+                .isEqualTo(offset));
     }
 }

@@ -1,5 +1,7 @@
 package io.ottla.broker.node.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.wire.api.ApiKey;
@@ -9,13 +11,14 @@ import io.ottla.wire.message.EndTxnResponse;
 import io.ottla.wire.message.InitProducerIdRequest;
 import io.ottla.wire.message.InitProducerIdResponse;
 import io.ottla.wire.message.ProduceRequest;
-import io.ottla.wire.message.ProduceResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A transactional producer in a {@link SimulatedCluster}. It writes each transaction to one or more partitions, and
@@ -28,7 +31,7 @@ import java.util.Set;
  */
 final class TransactionalWriter extends SimulatedClient {
 
-    private static final int BATCHES_MAX = 4;
+    private static final int BATCHES_MAX = OpenBatches.IN_FLIGHT_MAX;
 
     /** The errors that end a transaction: it has taken too long, or the producer's epoch is no longer valid. */
     private static final Set<ErrorCode> ENDED = Set.of(
@@ -48,10 +51,15 @@ final class TransactionalWriter extends SimulatedClient {
     private int transactions;
     private String transaction;
     private boolean commits;
-    /** The partitions of the batches that are still to be written. */
+    /** The partitions of the batches that the application has yet to hand over. */
     private final Deque<PartitionId> left = new ArrayDeque<>();
 
     private final Map<PartitionId, Integer> sequences = new HashMap<>();
+
+    private final OpenBatches open = new OpenBatches(this);
+
+    /** The offsets of the transaction's acknowledged batches, by partition and sequence. */
+    private final Map<PartitionId, TreeMap<Integer, Long>> offsets = new HashMap<>();
 
     private enum Stage {
         BEGINNING,
@@ -78,11 +86,40 @@ final class TransactionalWriter extends SimulatedClient {
 
     @Override
     PartitionId target() {
-        return stage == Stage.WRITING ? left.getFirst() : coordinator;
+        return open.nextTarget().orElse(coordinator);
+    }
+
+    @Override
+    void takeWork() {
+        for (int more = left.isEmpty() ? 0 : 1 + cluster.random().nextInt(left.size()); more > 0; more--) {
+            addBatch(left.removeFirst());
+        }
+    }
+
+    @Override
+    boolean hasRequest() {
+        return stage == Stage.WRITING ? open.nextTarget().isPresent() : super.hasRequest();
+    }
+
+    @Override
+    void leaves(long request) {
+        if (stage == Stage.WRITING) {
+            open.leaves(request);
+        }
+    }
+
+    @Override
+    void lost(long request) {
+        open.lost(request);
     }
 
     @Override
     void send(SimulatedProcess to, long request) {
+        if (open.has(request)) {
+            boolean mayBeUnknown = cluster.metadata().hasOutdatedLeader(coordinator);
+            open.send(to, request, error -> batchRefused(error, mayBeUnknown));
+            return;
+        }
         switch (stage) {
             case BEGINNING ->
                 to.<InitProducerIdResponse>handle(
@@ -93,12 +130,7 @@ final class TransactionalWriter extends SimulatedClient {
                                 .transactionTimeoutMs(cluster.plan().pace().requestTimeoutMs * 5 / 2),
                         response -> answer(to, request, () -> initialised(response)));
             case WRITING -> {
-                boolean mayBeUnknown = cluster.metadata().hasOutdatedLeader(coordinator);
-                to.<ProduceResponse>handle(
-                        ApiKey.PRODUCE,
-                        13,
-                        nextBatch(),
-                        response -> answer(to, request, () -> written(response, mayBeUnknown)));
+                // A late request of an earlier stage is dropped.
             }
             case ENDING -> {
                 history.asked(transaction, commits);
@@ -127,6 +159,7 @@ final class TransactionalWriter extends SimulatedClient {
         producerId = nextId;
         producerEpoch = nextEpoch;
         sequences.clear();
+        offsets.clear();
         transaction = id + "#" + ++transactions;
         commits = cluster.random().nextInt(3) != 0;
         int batches = 1 + cluster.random().nextInt(BATCHES_MAX);
@@ -137,33 +170,42 @@ final class TransactionalWriter extends SimulatedClient {
         stage = Stage.WRITING;
     }
 
-    private ProduceRequest nextBatch() {
-        PartitionId partition = left.getFirst();
-        ProduceRequest request = Requests.produceRequest(
-                        -1,
-                        "",
-                        partition.partition(),
-                        Records.records(cluster.clients()
-                                .batchOf(cluster.network().nowMs(), sequences.getOrDefault(partition, 0), transaction)
-                                .producer(producerId, producerEpoch, sequences.getOrDefault(partition, 0))
-                                .transactional()))
-                .transactionalId(id);
-        request.topicData().getFirst().topicId(partition.topicId());
-        return request;
+    private void addBatch(PartitionId partition) {
+        int sequence = sequences.merge(partition, 1, Integer::sum) - 1;
+        long batchProducerId = producerId;
+        short batchEpoch = producerEpoch;
+        long timestampMs = cluster.network().nowMs();
+        String value = transaction;
+        Supplier<ProduceRequest> request = () -> {
+            var batch = cluster.clients()
+                    .batchOf(timestampMs, sequence, value)
+                    .producer(batchProducerId, batchEpoch, sequence)
+                    .transactional();
+            return Requests.produceRequest(-1, "", partition.partition(), Records.records(batch))
+                    .transactionalId(id);
+        };
+        open.add(partition, request, offset -> written(partition, sequence, offset));
     }
 
-    private void written(ProduceResponse response, boolean mayBeUnknown) {
-        short error =
-                response.responses().getFirst().partitionResponses().getFirst().errorCode();
-        if (error == ErrorCode.NONE.code()) {
-            sequences.merge(left.removeFirst(), 1, Integer::sum);
-            stage = left.isEmpty() ? Stage.ENDING : Stage.WRITING;
-        } else if (error == ErrorCode.INVALID_PRODUCER_ID_MAPPING.code() && mayBeUnknown) {
+    private void written(PartitionId partition, int sequence, long offset) {
+        TreeMap<Integer, Long> known = offsets.computeIfAbsent(partition, any -> new TreeMap<>());
+        known.put(sequence, offset);
+        assertThat(List.copyOf(known.values()))
+                .as("offsets of %s in %s", transaction, partition)
+                .isSorted()
+                .doesNotHaveDuplicates();
+        if (left.isEmpty() && open.isEmpty()) {
+            stage = Stage.ENDING;
+        }
+    }
+
+    private void batchRefused(ErrorCode error, boolean mayBeUnknown) {
+        if (error == ErrorCode.INVALID_PRODUCER_ID_MAPPING && mayBeUnknown) {
             // The partition's leader may have asked a former coordinator about the transaction. That broker does not
             // know new producers. In Kafka, too, the application then has to start another producer.
             startAgain();
         } else {
-            refused(ErrorCode.forCode(error));
+            refused(error);
         }
     }
 
@@ -189,6 +231,7 @@ final class TransactionalWriter extends SimulatedClient {
 
     private void startAgain() {
         left.clear();
+        open.abandon();
         stage = Stage.BEGINNING;
     }
 }
