@@ -25,16 +25,17 @@ final class ProducerDoubts {
         return switch (verdict) {
             case AppendVerdict.Duplicate known -> false;
             case AppendVerdict.Rejected rejected -> rejected.error() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
-            case AppendVerdict.Accepted accepted -> !hasBatchAfterDamage(producerId) && mayDefer(nowMs);
+            case AppendVerdict.Accepted accepted -> mayHideLastBatch(producerId) && mayDefer(nowMs);
         };
     }
 
-    private boolean hasBatchAfterDamage(long producerId) {
-        long endOffset = log.health.damage().getLast().toOffset();
-        return log.producers
-                .producer(producerId)
-                .filter(known -> known.lastOffset() >= endOffset)
-                .isPresent();
+    private boolean mayHideLastBatch(long producerId) {
+        long endOffset = log.health.hiddenEndOffset();
+        return endOffset > 0
+                && log.producers
+                        .producer(producerId)
+                        .filter(known -> known.lastOffset() >= endOffset)
+                        .isEmpty();
     }
 
     private boolean mayDefer(long nowMs) {

@@ -121,6 +121,7 @@ public final class LogTruncation implements LogGuard.Undo {
                 .rebuild(log.segments.all(), log.logStartOffset(), log.logEndOffset(), nowMs);
         // The replay may begin before the log's start.
         log.health.keepWithin(log.logStartOffset(), log.logEndOffset());
+        log.health.noteProducersRebuilt();
     }
 
     /** Removes all records. The next one gets {@code offset}. */

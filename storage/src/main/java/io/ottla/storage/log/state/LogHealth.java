@@ -16,6 +16,7 @@ public final class LogHealth {
     private List<OffsetRange> damage;
 
     private List<OffsetRange> doubtedGaps = List.of();
+    private long hiddenEndOffset;
 
     /** Null for a log without other replicas. */
     private Runnable onChange;
@@ -98,6 +99,21 @@ public final class LogHealth {
     }
 
     /** Forgets the damage and the doubts outside these offsets. */
+    /** Notes that the producers' state was read from the log. Damage that appears later hides nothing from it. */
+    public void noteProducersRebuilt() {
+        hiddenEndOffset = Math.max(endOf(damage), endOf(doubtedGaps));
+    }
+
+    private static long endOf(List<OffsetRange> ranges) {
+        return ranges.isEmpty() ? 0 : ranges.getLast().toOffset();
+    }
+
+    /** The producers' state may lack damaged batches below this offset; 0 if it lacks none. */
+    public long hiddenEndOffset() {
+        return isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset ? hiddenEndOffset : 0;
+    }
+
+    /** Forgets the damage outside these offsets. */
     public void keepWithin(long logStartOffset, long logEndOffset) {
         for (OffsetRange gap : doubtedGaps) {
             if (gap.toOffset() <= logStartOffset || gap.fromOffset() >= logEndOffset) {

@@ -80,6 +80,7 @@ public final class LogState {
         this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
         this.health = found.health();
+        health.noteProducersRebuilt();
         this.ownFiles = new OwnFiles(this, files);
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {

@@ -27,11 +27,25 @@ class SequenceAfterDamageTest {
         bed.append("damaged");
         bed.append(bed.builder("after").producer(8, (short) 0, 0));
         bed.log.health().noteDamage(1, 2);
+        bed.log.health().noteProducersRebuilt();
 
         assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Rejected.class);
         assertThat(secondBatch(bed, 8)).isInstanceOf(StageResult.Appended.class);
         bed.nowMs += ProducerDoubts.HANDOVER_MS;
         assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Appended.class);
+    }
+
+    @Test
+    void damageThatIsFoundWhileAllProducersAreKnownCostsNoRetry() {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        bed.append(bed.builder("before").producer(7, (short) 0, 0));
+        bed.append(bed.builder("damaged").producer(8, (short) 0, 1));
+
+        bed.log.health().noteDamage(1, 2);
+
+        assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Appended.class);
+        assertThat(secondBatch(bed, 8)).isInstanceOf(StageResult.Duplicate.class);
     }
 
     private static StageResult secondBatch(LogTestBed bed, long producerId) {
