@@ -23,8 +23,10 @@ import java.util.zip.CRC32C;
  *        coordinatorEpoch       int32   of the last marker, or -1
  *        currentTxnFirstOffset  int64   of the open transaction, or -1
  * </pre>
+ *
+ * @param expired stored as entries before the others, so that a producer that has returned replaces its old one
  */
-public record ProducerSnapshot(List<Entry> entries) {
+public record ProducerSnapshot(List<Entry> entries, ExpiredProducers expired) {
     private static final short VERSION = 1;
     private static final int CRC_AT = 2;
     private static final int COUNT_AT = 6;
@@ -33,6 +35,10 @@ public record ProducerSnapshot(List<Entry> entries) {
 
     public ProducerSnapshot {
         entries = List.copyOf(entries);
+    }
+
+    public ProducerSnapshot(List<Entry> entries) {
+        this(entries, ExpiredProducers.NONE);
     }
 
     /** One producer. */
@@ -57,9 +63,11 @@ public record ProducerSnapshot(List<Entry> entries) {
 
     /** The content of the file. */
     public ByteBuffer encode() {
-        ByteBuffer file = ByteBuffer.allocate(ENTRIES_AT + entries.size() * ENTRY_SIZE);
-        file.putShort(VERSION).putInt(0).putInt(entries.size());
-        for (Entry entry : entries) {
+        List<Entry> all = new ArrayList<>(expired.entries());
+        all.addAll(entries);
+        ByteBuffer file = ByteBuffer.allocate(ENTRIES_AT + all.size() * ENTRY_SIZE);
+        file.putShort(VERSION).putInt(0).putInt(all.size());
+        for (Entry entry : all) {
             file.putLong(entry.producerId)
                     .putShort(entry.epoch)
                     .putInt(entry.lastSequence)
@@ -103,7 +111,8 @@ public record ProducerSnapshot(List<Entry> entries) {
                     file.getInt(),
                     file.getLong()));
         }
-        return new ProducerSnapshot(entries);
+        List<Entry> expired = entries.stream().takeWhile(ExpiredProducers::owns).toList();
+        return new ProducerSnapshot(entries.subList(expired.size(), count), new ExpiredProducers(expired));
     }
 
     private static int crc(ByteBuffer file) {

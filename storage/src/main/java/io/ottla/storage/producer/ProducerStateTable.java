@@ -41,6 +41,7 @@ public final class ProducerStateTable {
     private long endOffset;
     private CopiedPast copied = CopiedPast.NONE;
 
+    private ExpiredProducers expired = ExpiredProducers.NONE;
     private int thinnedAt = THINNED_FROM;
     /** The {@link #endOffset} when the table was last thinned out. */
     private long thinnedOffset;
@@ -210,7 +211,7 @@ public final class ProducerStateTable {
             producers
                     .values()
                     .removeIf(state ->
-                            isDispensable(state) || (isExpired(state, nowMs) && state.lastOffset() < thinnedOffset));
+                            isDispensable(state) || (state.lastOffset() < thinnedOffset && expire(state, nowMs)));
             thinnedAt = producers.size() + producers.size() / 8 + THINNED_FROM;
             thinnedOffset = endOffset;
         }
@@ -377,20 +378,26 @@ public final class ProducerStateTable {
      * transaction.
      */
     public void removeExpired(long nowMs) {
-        producers.values().removeIf(state -> isExpired(state, nowMs));
+        producers.values().removeIf(state -> expire(state, nowMs));
         verifications.removeOlderThan(settings.producerIdExpirationMs(), nowMs);
         count();
     }
 
-    private boolean isExpired(ProducerState state, long nowMs) {
-        return !state.inTransaction() && nowMs - state.lastTimestampMs() >= settings.producerIdExpirationMs();
+    private boolean expire(ProducerState state, long nowMs) {
+        boolean isDue = !state.inTransaction() && nowMs - state.lastTimestampMs() >= settings.producerIdExpirationMs();
+        expired = isDue ? expired.with(state) : expired;
+        return isDue;
+    }
+
+    public ExpiredProducers expired() {
+        return expired;
     }
 
     // Snapshots and truncation.
 
     /** All producers as of {@link #endOffset}, sorted by id. */
     public ProducerSnapshot snapshot() {
-        return new ProducerSnapshot(sorted().map(ProducerState::toSnapshot).toList());
+        return new ProducerSnapshot(sorted().map(ProducerState::toSnapshot).toList(), expired);
     }
 
     /**
@@ -428,6 +435,7 @@ public final class ProducerStateTable {
     /** Forgets all producers, to read the log from {@code startOffset} on. */
     public void clear(long startOffset) {
         producers = Collections.emptyMap();
+        expired = ExpiredProducers.NONE;
         transactions.clear();
         undoLog.restartAt(startOffset);
         thinnedAt = THINNED_FROM;
@@ -442,6 +450,7 @@ public final class ProducerStateTable {
      */
     public void restore(ProducerSnapshot snapshot, long offset) {
         clear(offset);
+        expired = snapshot.expired();
         producers = snapshot.entries().isEmpty() ? producers : new HashMap<>();
         for (ProducerSnapshot.Entry entry : snapshot.entries()) {
             ProducerState state = ProducerState.restore(entry);

@@ -4,6 +4,8 @@ import static io.ottla.storage.producer.ProducerTestBed.PRODUCER;
 import static io.ottla.storage.producer.ProducerTestBed.assertAccepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -59,5 +61,33 @@ class ProducerExpiryTest {
                 .containsExactly(2L, 3L);
         assertThat(restored.table.firstUnstableOffset()).hasValue(5);
         assertThat(restored.table.endOffset()).isEqualTo(15);
+    }
+
+    @Test
+    void aSnapshotKeepsTheLastSequenceOfAnExpiredProducer() throws ProducerSnapshot.Corrupt {
+        bed.append(PRODUCER, 0, 0, 5);
+        bed.table.removeExpired(bed.nowMs + EXPIRATION_MS);
+        ProducerStateTable restored = new ProducerTestBed().table;
+
+        restored.restore(ProducerSnapshot.decode(bed.table.snapshot().encode()), 5);
+
+        assertThat(restored.producers()).isEmpty();
+        assertThat(restored.expired().mayContinue(PRODUCER, (short) 0, 5)).isTrue();
+        assertThat(restored.expired().mayContinue(PRODUCER, (short) 0, 6)).isFalse();
+        assertThat(restored.expired().mayContinue(PRODUCER - 1, (short) 0, 5)).isFalse();
+    }
+
+    @Test
+    void eachOfManyExpiredProducersMayContinueAndNoNewerOneOfItsBlock() {
+        List<Integer> ids =
+                IntStream.range(0, 600).mapToObj(n -> n * 7 % 20 * 1_000 + n).toList();
+        ids.forEach(id -> bed.append(id, 0, 0, 5));
+
+        bed.table.removeExpired(bed.nowMs + EXPIRATION_MS);
+
+        ExpiredProducers expired = bed.table.expired();
+        assertThat(expired.entries()).hasSize(ExpiredProducers.ENTRIES_MAX);
+        assertThat(ids).allMatch(id -> expired.mayContinue(id, (short) 0, 5));
+        assertThat(List.of(10_600, 19_600, 20_000)).noneMatch(id -> expired.mayContinue(id, (short) 0, 5));
     }
 }

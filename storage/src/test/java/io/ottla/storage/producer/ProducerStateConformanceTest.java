@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,5 +192,23 @@ class ProducerStateConformanceTest {
         assertThat(Files.readAllBytes(rewritten)).isEqualTo(Files.readAllBytes(file));
         assertThat(ProducerSnapshot.decode(ByteBuffer.wrap(Files.readAllBytes(rewritten))))
                 .isEqualTo(ours.snapshot());
+    }
+
+    @Test
+    void kafkaLoadsOnlyTheProducersThatHaveNotExpired() throws IOException {
+        ProducerTestBed bed = new ProducerTestBed();
+        bed.append(1, 0, 0, 5);
+        bed.append(2, 0, 0, 5);
+        bed.table.removeExpired(Long.MAX_VALUE);
+        bed.append(2, 0, 5, 5);
+        Files.write(
+                folder.resolve("%020d.snapshot".formatted(bed.nextOffset())),
+                bed.table.snapshot().encode().array());
+        ReferenceProducers reference = new ReferenceProducers(folder, SETTINGS);
+
+        reference.load(bed.nextOffset(), bed.nowMs);
+
+        assertThat(reference.entries()).containsOnlyKeys(2L);
+        assertThat(reference.entries().get(2L).lastDataOffset()).isEqualTo(14);
     }
 }

@@ -39,6 +39,10 @@ final class ReferenceProducers {
                 new NoTime());
     }
 
+    void load(long logEndOffset, long nowMs) throws IOException {
+        manager.truncateAndReload(0, logEndOffset, nowMs);
+    }
+
     /** Decides on the records, and applies them if they are accepted. */
     AppendVerdict append(ProducerAppend.Records records, AppendOrigin origin) {
         Optional<ProducerStateEntry> known = manager.lastEntry(records.producerId());

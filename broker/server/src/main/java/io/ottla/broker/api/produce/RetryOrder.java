@@ -7,6 +7,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.producer.ExpiredProducers;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.io.Uuid;
@@ -14,12 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Keeps the batches of an idempotent producer from overtaking one that this broker has refused with a retriable error. A
- * partition accepts any sequence from a producer that it does not know, and would then refuse the retry for good
- * (KAFKA-15591). Owned by a shard.
+ * Keeps the batches of an idempotent producer from overtaking an earlier one. A partition accepts any sequence from a
+ * producer that it does not know, and would then refuse the earlier batch for good (KAFKA-15591). Owned by a shard.
  *
- * <p>After an election, the earlier batch may still wait for an answer of the former leader. So the new leader refuses
- * an unknown producer once, unless it begins with sequence 0. Clients retry their oldest open batch first.
+ * <p>A batch is refused only if the one before it is missing. Either this broker has refused that one with a retriable
+ * error, or it has just been elected and never had it. The earlier batch may then wait for an answer of the former
+ * leader. One refusal is enough there, since clients retry their oldest open batch first.
  *
  * <p>A demand for sequence 0 would be fatal for the producers of librdkafka, which go on with their sequence in a
  * topic that was created anew.
@@ -89,12 +90,9 @@ final class RetryOrder {
         if (batch.sequence() == null) {
             return batch.admission();
         }
-        // A transaction whose batches change places is aborted.
         boolean mayOvertake = partition.wasElectedAfter(turn.steadyMs() - MEMORY_MS)
-                && batch.sequence().first() > 0
-                && batch.transaction() == null
-                && batch.apiVersion() >= FIRST_VERSION_WITH_SAFE_RETRY
-                && !knows(partition, writerOf(batch));
+                && leavesGap(partition, batch)
+                && retryHelps(batch);
         if (refusals.isEmpty() && !mayOvertake) {
             return batch.admission();
         }
@@ -107,6 +105,20 @@ final class RetryOrder {
         refusals.remove(writer);
         // A full memory may have lost this producer's refusal. Each of its retries would then be refused too.
         return earliest == null && mayOvertake && refusals.size() < REFUSALS_MAX ? MAY_OVERTAKE : batch.admission();
+    }
+
+    /** True for a batch of an unknown producer that neither begins a sequence nor continues an expired one. */
+    private static boolean leavesGap(Partition partition, IncomingBatch batch) {
+        BatchSequence sequence = batch.sequence();
+        ExpiredProducers expired = partition.log().producers().expired();
+        return sequence.first() > 0
+                && !knows(partition, writerOf(batch))
+                && !expired.mayContinue(sequence.producerId(), sequence.epoch(), sequence.first());
+    }
+
+    /** A transaction whose batches change places is aborted. */
+    private static boolean retryHelps(IncomingBatch batch) {
+        return batch.transaction() == null && batch.apiVersion() >= FIRST_VERSION_WITH_SAFE_RETRY;
     }
 
     private static Writer writerOf(IncomingBatch batch) {

@@ -137,8 +137,30 @@ class RetryOrderTest {
         assertThat(List.of(send(0), send(1), send(2))).containsOnly(NONE);
     }
 
+    private void expireAndTakeOver() {
+        ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1);
+        assertThat(send(0)).isEqualTo(NONE);
+        broker.partition(TOPIC, 0).log().producers().removeExpired(Long.MAX_VALUE);
+        topic.elect(2);
+        topic.leadAgain();
+    }
+
     @Test
-    void anExpiredProducerNeedsOneRetryAndOnlySoonAfterAnElection() {
+    void anElectionCostsAnExpiredProducerNoRetry() {
+        expireAndTakeOver();
+
+        assertThat(List.of(send(1), send(2))).containsOnly(NONE);
+    }
+
+    @Test
+    void anExpiredProducersBatchThatWentToTheFormerLeaderComesFirst() {
+        expireAndTakeOver();
+
+        assertThat(List.of(send(2), send(1), send(2))).containsExactly(NOT_LEADER_OR_FOLLOWER, NONE, NONE);
+    }
+
+    @Test
+    void aGapThatNoBatchFillsCostsOneRetryAndOnlySoonAfterAnElection() {
         takeOverFromAnotherLeader();
 
         assertThat(List.of(send(8), send(8), send(9))).containsExactly(NOT_LEADER_OR_FOLLOWER, NONE, NONE);

@@ -1,0 +1,68 @@
+package io.ottla.compat.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A producer whose id has expired needs only the one retry that takes it from the former leader to the new one. */
+@Tag("long")
+class ExpiredProducerTest {
+    private static final TopicPartition PARTITION = new TopicPartition("rare", 0);
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @MethodSource("io.ottla.compat.OwnTarget#kinds")
+    void oneRetryIsEnoughAfterAnElection(TargetKind kind) throws Exception {
+        Function<TargetSettings, Target> program =
+                settings -> kind.create(settings.with("producer.id.expiration.ms", "1000")
+                        .with("producer.id.expiration.check.interval.ms", "200"));
+        try (Nodes nodes = Nodes.start(folder, program);
+                Admin admin = nodes.admin();
+                var producer = Clients.producer(nodes.node(1), Map.of("retries", 1))) {
+            Nodes.create(admin, new NewTopic(PARTITION.topic(), 1, (short) 3));
+            nodes.awaitTopics(List.of(PARTITION.topic()));
+            Replicas replicas = new Replicas(admin, nodes.all());
+            for (int leader = 1; leader <= 3; leader++) {
+                awaitNoProducer(admin, leader);
+                if (leader == 3) {
+                    // This leader has only its snapshot to go by.
+                    nodes.restartAs(leader, kind::create);
+                    replicas.awaitInSync(PARTITION);
+                }
+                replicas.lead(PARTITION, leader);
+
+                var stored = producer.send(new ProducerRecord<>(PARTITION.topic(), "to " + leader))
+                        .get();
+
+                assertThat(stored.offset()).isEqualTo(leader - 1);
+            }
+        }
+    }
+
+    private static void awaitNoProducer(Admin admin, int broker) {
+        var options = new DescribeProducersOptions().brokerId(broker);
+        Await.until(() -> Clients.ask(() ->
+                        admin.describeProducers(List.of(PARTITION), options).partitionResult(PARTITION))
+                .activeProducers()
+                .isEmpty());
+    }
+}
