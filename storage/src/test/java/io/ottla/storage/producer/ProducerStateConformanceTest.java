@@ -59,7 +59,7 @@ class ProducerStateConformanceTest {
                 }
                 default -> offset = appendRecords(where, appends, ours, reference, new Now(offset, nowMs), seen);
             }
-            compare(where, ours, reference, nowMs);
+            compare(where, ours, reference);
         }
         assertThat(seen)
                 .containsExactlyInAnyOrder(
@@ -128,8 +128,7 @@ class ProducerStateConformanceTest {
         }
     }
 
-    private void compare(String where, ProducerStateTable ours, ReferenceProducers reference, long nowMs)
-            throws IOException {
+    private void compare(String where, ProducerStateTable ours, ReferenceProducers reference) throws IOException {
         assertThat(ours.firstUnstableOffset()).as(where).isEqualTo(reference.firstUnstableOffset());
         assertThat(ours.firstUndecidedOffset()).as(where).isEqualTo(reference.firstUndecidedOffset());
         assertThat(ours.endOffset()).as(where).isEqualTo(reference.endOffset());

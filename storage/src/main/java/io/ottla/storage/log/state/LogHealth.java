@@ -98,7 +98,6 @@ public final class LogHealth {
         doubtedGaps = doubtedGaps.stream().filter(other -> !other.equals(gap)).toList();
     }
 
-    /** Forgets the damage and the doubts outside these offsets. */
     /** Notes that the producers' state was read from the log. Damage that appears later hides nothing from it. */
     public void noteProducersRebuilt() {
         hiddenEndOffset = Math.max(endOf(damage), endOf(doubtedGaps));
@@ -113,7 +112,7 @@ public final class LogHealth {
         return isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset ? hiddenEndOffset : 0;
     }
 
-    /** Forgets the damage outside these offsets. */
+    /** Forgets the damage and the doubts outside these offsets. */
     public void keepWithin(long logStartOffset, long logEndOffset) {
         for (OffsetRange gap : doubtedGaps) {
             if (gap.toOffset() <= logStartOffset || gap.fromOffset() >= logEndOffset) {
