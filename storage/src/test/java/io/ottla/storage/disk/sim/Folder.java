@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One folder of a {@link SimulatedDisk}. Keeps the names that programs see, and the names that are on disk. Owned by
@@ -125,6 +126,12 @@ final class Folder {
                     default -> throw new IllegalStateException("neither file nor folder: " + name);
                 }));
         return new Folder(survivors);
+    }
+
+    /** The files at any depth. */
+    Stream<Inode> files() {
+        return names.values().stream()
+                .flatMap(node -> node instanceof Folder folder ? folder.files() : Stream.of((Inode) node));
     }
 
     long sizeBytes() {

@@ -18,6 +18,12 @@ final class Inode {
     private byte[] durable;
     private int durableBytes;
     private final BitSet dirtyPages = new BitSet();
+
+    /** The cached bytes whose writeback has failed. They count as clean, so only a new write brings them to the disk. */
+    private final BitSet dropped = new BitSet();
+
+    private int failures;
+    private boolean isFailureUntold;
     private long modifiedMs;
     private int handles;
 
@@ -71,6 +77,7 @@ final class Inode {
         System.arraycopy(source, 0, cached, (int) position, length);
         cachedBytes = Math.max(cachedBytes, end);
         if (length > 0) {
+            dropped.clear((int) position, end);
             dirtyPages.set((int) position / PAGE_BYTES, (end - 1) / PAGE_BYTES + 1);
         }
         modifiedMs = nowMs;
@@ -78,6 +85,7 @@ final class Inode {
 
     void truncate(long sizeBytes, long nowMs) {
         if (sizeBytes < cachedBytes) {
+            dropped.clear((int) sizeBytes, cachedBytes);
             cachedBytes = (int) sizeBytes;
             modifiedMs = nowMs;
         }
@@ -85,12 +93,39 @@ final class Inode {
 
     void flipBit(long bit) {
         cached[(int) (bit >>> 3)] ^= (byte) (1 << (bit & 7));
+        dropped.clear();
         durable = Arrays.copyOf(cached, cachedBytes);
         durableBytes = cachedBytes;
     }
 
+    /** Lets the writeback of the dirty pages fail, if there are any. */
+    void dropDirtyPages() {
+        if (!dirtyPages.isEmpty()) {
+            dirtyPages.stream().forEach(page -> dropped.set(page * PAGE_BYTES, (page + 1) * PAGE_BYTES));
+            dropped.clear(cachedBytes, Integer.MAX_VALUE);
+            dirtyPages.clear();
+            failures++;
+            isFailureUntold = true;
+        }
+    }
+
+    /** The number of failures that a new descriptor is never told of. */
+    int pastFailures() {
+        return isFailureUntold ? failures - 1 : failures;
+    }
+
+    /** The number of all failures, for an fsync to report. */
+    int tellFailures() {
+        isFailureUntold = false;
+        return failures;
+    }
+
     void force() {
-        durable = Arrays.copyOf(cached, cachedBytes);
+        byte[] written = Arrays.copyOf(cached, cachedBytes);
+        for (int at = dropped.nextSetBit(0); at >= 0; at = dropped.nextSetBit(at + 1)) {
+            written[at] = at < durableBytes ? durable[at] : 0;
+        }
+        durable = written;
         durableBytes = cachedBytes;
         dirtyPages.clear();
     }
@@ -104,6 +139,9 @@ final class Inode {
         copy.durable = durable;
         copy.durableBytes = durableBytes;
         copy.dirtyPages.or(dirtyPages);
+        copy.dropped.or(dropped);
+        copy.failures = failures;
+        copy.isFailureUntold = isFailureUntold;
         return copy;
     }
 

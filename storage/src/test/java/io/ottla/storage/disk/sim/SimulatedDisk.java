@@ -52,6 +52,7 @@ public final class SimulatedDisk implements Disk {
     private final Folder root;
     private final Platform platform;
     private final Volume volume;
+    private final Writeback writeback;
     /** The volume as a broker on this platform uses it. */
     private final Disk system;
 
@@ -84,6 +85,7 @@ public final class SimulatedDisk implements Disk {
     private SimulatedDisk(long seed, Platform platform, Folder root) {
         this.platform = platform;
         this.volume = new Volume(this, root, platform);
+        this.writeback = new Writeback(volume);
         this.system = platform == Platform.WINDOWS ? new WindowsDisk(volume, Runnable::run, pauseMs -> {}) : volume;
         this.random = new Random(seed);
         this.root = root;
@@ -131,6 +133,10 @@ public final class SimulatedDisk implements Disk {
     /** From now on, {@code next} decides which operations fail. */
     public void inject(Fault next) {
         this.fault = next;
+    }
+
+    public Writeback writeback() {
+        return writeback;
     }
 
     /** Removes all faults. */
@@ -333,7 +339,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     void force(Path path, Inode inode) throws IOException {
-        begin(Operation.FORCE, path, inode::force);
+        begin(Operation.FORCE, path, () -> writeback.force(path, inode));
     }
 
     void beforeRead(Path path) throws IOException {

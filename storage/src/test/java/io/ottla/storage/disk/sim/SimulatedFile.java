@@ -1,6 +1,7 @@
 package io.ottla.storage.disk.sim;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -13,11 +14,13 @@ final class SimulatedFile implements DiskFile {
     private final Path path;
     private final Inode inode;
     private boolean open = true;
+    private int knownFailures;
 
     SimulatedFile(SimulatedDisk disk, Path path, Inode inode) {
         this.disk = disk;
         this.path = path;
         this.inode = inode;
+        this.knownFailures = inode.pastFailures();
         inode.countHandles(1);
         disk.opened();
     }
@@ -73,6 +76,12 @@ final class SimulatedFile implements DiskFile {
     public void force() throws IOException {
         checkOpen();
         disk.force(path, inode);
+        int before = knownFailures;
+        knownFailures = inode.tellFailures();
+        if (knownFailures != before) {
+            // As on a thin volume. An I/O error would be harder to mistake for a passing one.
+            throw new DiskFullException(path, null);
+        }
     }
 
     @Override

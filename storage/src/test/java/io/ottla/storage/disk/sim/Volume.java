@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The tree of names of a {@link SimulatedDisk}, with the rules of its {@link Platform}. */
 final class Volume implements Disk {
@@ -166,6 +167,12 @@ final class Volume implements Disk {
             return folder;
         }
         throw new NoSuchFileException(path.toString());
+    }
+
+    /** The file of this name, or those in this folder at any depth. */
+    Stream<Inode> filesAt(Path path) {
+        return find(path).stream()
+                .flatMap(node -> node instanceof Folder folder ? folder.files() : Stream.of((Inode) node));
     }
 
     Inode inode(Path path) throws IOException {
