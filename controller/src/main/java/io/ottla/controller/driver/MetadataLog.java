@@ -9,6 +9,7 @@ import io.ottla.controller.record.MetadataBatches;
 import io.ottla.controller.record.MetadataVisitor;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.Shortage;
@@ -20,6 +21,7 @@ import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.producer.AppendOrigin;
@@ -78,11 +80,15 @@ final class MetadataLog implements AutoCloseable {
      * is dropped.
      */
     static MetadataLog open(
-            Disk disk, MetadataFolder folder, ControllerSettings.Log settings, RandomGenerator random, long nowMs) {
+            Disk disk, MetadataFolder folder, ControllerSettings.Log settings, RandomGenerator random, long nowMs)
+            throws IOException {
         LogConfig config = config(settings);
         TopicPartition partition = new TopicPartition(TopicNames.METADATA_LOG, 0);
+        DroppedPages dropped = new DroppedPages(
+                CommittedOffsetFile.read(disk, folder.committedOffset()).orElse(0),
+                FailedSyncMark.isSet(disk, folder.dataFolder()));
         RecoveryRequest request = new RecoveryRequest(
-                partition, folder.log(), config, ProducerSettings.DEFAULTS, LogCheckpoint.NONE, false, nowMs);
+                partition, folder.log(), config, ProducerSettings.DEFAULTS, LogCheckpoint.NONE, false, nowMs, dropped);
         PendingDeletions deletions = new PendingDeletions();
         LogEnvironment environment = new LogEnvironment(new FilePool(disk, OPEN_FILES_MAX), deletions, random);
         PartitionLog log = new PartitionLog(LogRecovery.recover(disk, request), config, environment);

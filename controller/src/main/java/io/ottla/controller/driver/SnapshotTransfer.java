@@ -65,11 +65,9 @@ final class SnapshotTransfer {
             }
             long end = piece.position() + piece.bytes().remaining();
             file.write(piece.position(), piece.bytes().duplicate());
-            if (end < piece.size()) {
-                return false;
-            }
+            // The descriptor of the last piece might miss that the writeback of this one has failed.
             file.force();
-            return true;
+            return end >= piece.size();
         }
     }
 

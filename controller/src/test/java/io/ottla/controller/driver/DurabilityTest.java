@@ -68,7 +68,7 @@ final class DurabilityTest {
         assertThat(openLog(harness).nextOffset()).isEqualTo(log.nextOffset());
     }
 
-    private static MetadataLog openLog(Harness harness) {
+    private static MetadataLog openLog(Harness harness) throws IOException {
         return MetadataLog.open(
                 harness.disk, new MetadataFolder(Harness.FOLDER), harness.log, new Random(1), harness.nowMs);
     }

@@ -2,6 +2,8 @@ package io.ottla.storage.compaction;
 
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FailedSyncException;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LegacyMessage;
@@ -82,7 +84,12 @@ final class CleanedSegment {
     SegmentFacts finish() throws IOException {
         writePending();
         segment.finish();
-        segment.force();
+        try {
+            segment.force();
+        } catch (FailedSyncException refused) {
+            // The files are deleted, and the next compaction writes new ones.
+            throw refused.getCause() instanceof ShortageException shortage ? shortage : refused;
+        }
         segment.close();
         return segment.facts();
     }

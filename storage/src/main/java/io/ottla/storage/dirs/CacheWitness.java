@@ -28,7 +28,9 @@ public final class CacheWitness {
     public static boolean holds(Disk disk, LogDir dir) {
         try {
             Optional<ByteBuffer> id = idOf(disk, dir);
-            return id.isPresent() && id.equals(AtomicFile.read(disk, dir.path().resolve(FILE_NAME)));
+            return !dir.hadFailedSync()
+                    && id.isPresent()
+                    && id.equals(AtomicFile.read(disk, dir.path().resolve(FILE_NAME)));
         } catch (IOException unknown) {
             return false;
         }

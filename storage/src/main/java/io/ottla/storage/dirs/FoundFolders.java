@@ -3,6 +3,7 @@ package io.ottla.storage.dirs;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.ReadOnlyDiskException;
 import io.ottla.storage.disk.RefusalReason;
@@ -33,8 +34,13 @@ public final class FoundFolders implements AutoCloseable {
     static final String LOCK = ".lock";
     /** A folder with only these files counts as empty. For example, {@code rm -rf folder/*} leaves {@code .lock}, and the
      * file of macOS's Finder. */
-    private static final Set<String> NO_DATA =
-            Set.of(LOCK, CleanShutdownMarker.FILE_NAME, "lost+found", ".DS_Store", MetaProperties.FILE_NAME + ".tmp");
+    private static final Set<String> NO_DATA = Set.of(
+            LOCK,
+            CleanShutdownMarker.FILE_NAME,
+            FailedSyncMark.FILE_NAME,
+            "lost+found",
+            ".DS_Store",
+            MetaProperties.FILE_NAME + ".tmp");
 
     private final Disk disk;
     private final OpenRequest request;
@@ -311,6 +317,11 @@ public final class FoundFolders implements AutoCloseable {
         usable.put(request.metadataPath(), metadataDir.orElseThrow());
         for (Path path : folders.keySet()) {
             if (!path.equals(request.metadataPath())) {
+                if (metadataDir.get().hadFailedSync()) {
+                    // That has ended the node before it could learn if this folder, maybe on the same storage, failed
+                    // too.
+                    FailedSyncMark.set(disk, path);
+                }
                 take(path).ifPresent(dir -> usable.put(path, dir));
             }
         }

@@ -4,6 +4,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogConfig;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
@@ -64,8 +65,9 @@ public record FoundPartition(
         // A user may have put a log without a topic id here while the broker was stopped. Such a log may be damaged,
         // even after a clean shutdown.
         boolean closedCleanly = dir.cleanShutdown() && topicId.isPresent();
-        RecoveryRequest request =
-                new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, closedCleanly, nowMs);
+        DroppedPages dropped = DroppedPages.above(checkpoint.recoveryPoint(), config.flushes(), dir.hadFailedSync());
+        RecoveryRequest request = new RecoveryRequest(
+                partition, folder, config, producerSettings, checkpoint, closedCleanly, nowMs, dropped);
         try {
             return LogRecovery.recover(disk, request, expected);
         } catch (CorruptLogException damaged) {

@@ -3,6 +3,7 @@ package io.ottla.storage.dirs;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.SegmentFileName;
@@ -31,6 +32,7 @@ public final class LogDir {
     private final Uuid id;
     private final Optional<CleanShutdownMarker> marker;
     private final SpaceReserve reserve;
+    private final boolean hadFailedSync;
 
     LogDir(Disk disk, Path path, Uuid id, Optional<CleanShutdownMarker> marker, SpaceReserve reserve) {
         this.disk = disk;
@@ -38,6 +40,7 @@ public final class LogDir {
         this.id = id;
         this.marker = marker;
         this.reserve = reserve;
+        this.hadFailedSync = FailedSyncMark.isSet(disk, path);
     }
 
     public Path path() {
@@ -100,6 +103,30 @@ public final class LogDir {
         Optional<StorageFailure> absence = absence();
         if (absence.isPresent()) {
             throw absence.get();
+        }
+    }
+
+    /** True if the start has found the {@link FailedSyncMark}. */
+    boolean hadFailedSync() {
+        return hadFailedSync;
+    }
+
+    /** Makes the next start write the unflushed records again. Leaves a bare mount point alone. */
+    public void noteFailed() {
+        try {
+            if (disk.exists(path.resolve(MetaProperties.FILE_NAME))) {
+                FailedSyncMark.set(disk, path);
+            }
+        } catch (IOException unreadable) {
+            LOG.debug("The volume of {} has to be mounted again, which empties its page cache", path, unreadable);
+        }
+    }
+
+    /** Called when the start has recovered all logs in this folder. */
+    public void noteRecovered() {
+        if (hadFailedSync) {
+            LOG.info("The disk of {} had failed. All records that it may have missed are on it now", path);
+            FailedSyncMark.clear(disk, path);
         }
     }
 

@@ -5,11 +5,16 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** An open file on a real disk. Several threads may read at a time, but only one may write or truncate. */
 final class ChannelFile implements DiskFile {
     private final Path path;
     private final FileChannel channel;
+
+    /** The end of the latest fsync, with its failure or null. Null before the first one. */
+    private final AtomicReference<CompletableFuture<IOException>> lastSync = new AtomicReference<>();
 
     ChannelFile(Path path, FileChannel channel) {
         this.path = path;
@@ -96,11 +101,22 @@ final class ChannelFile implements DiskFile {
         force(true);
     }
 
+    /** Linux tells only one fsync of a descriptor of an error. So they take turns, and each passes a failure on. */
     private void force(boolean withTimes) throws IOException {
+        CompletableFuture<IOException> own = new CompletableFuture<>();
+        CompletableFuture<IOException> earlier = lastSync.getAndSet(own);
+        IOException failure = earlier == null ? null : earlier.join();
         try {
-            channel.force(withTimes);
+            if (failure == null) {
+                channel.force(withTimes);
+            }
         } catch (IOException refused) {
-            throw FileDisk.translated("write", path, refused);
+            failure = refused;
+        } finally {
+            own.complete(failure);
+        }
+        if (failure != null) {
+            throw FileDisk.translated("write", path, failure);
         }
     }
 

@@ -31,7 +31,7 @@ public interface DiskFile extends AutoCloseable {
     /** Cuts the file to {@code sizeBytes}; does nothing when it is not longer. */
     void truncate(long sizeBytes) throws IOException;
 
-    /** Forces the content and the length of the file to disk. */
+    /** Forces the content and the length of the file to disk. A failure is final: see {@link Fsync}. */
     void force() throws IOException;
 
     /** As {@link #force}, but may leave out the time of the last change. That saves a write if the file has not grown. */

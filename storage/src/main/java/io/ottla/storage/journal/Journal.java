@@ -1,6 +1,7 @@
 package io.ottla.storage.journal;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.disk.ShortageException;
@@ -77,12 +78,13 @@ public final class Journal {
      * Does {@link JournalMark#remove} for an open log. After a failure, all marks stay: the kernel may have dropped
      * a segment's bytes, and then reports success for its next fsync.
      */
-    public void release(JournalMark mark) throws IOException {
+    public void release(MarkedSegment segment) throws IOException {
+        JournalMark mark = segment.mark();
         if (!folder.disk().exists(mark.path())) {
             return;
         }
         try {
-            mark.forceSegment(folder.disk());
+            segment.force(folder.disk());
         } catch (ShortageException | NoSuchFileException | NoPermissionException notOpened) {
             throw notOpened;
         } catch (IOException refused) {
@@ -158,6 +160,7 @@ public final class Journal {
         IOException cause = new IOException(RefusalReason.of(refused), refused);
         StorageFailure lasting = new StorageFailure(folder.logDir(), "flushing through the journal", cause);
         failure = Optional.of(lasting);
+        FailedSyncMark.setAfter(refused, folder.disk(), folder.logDir());
         return lasting;
     }
 

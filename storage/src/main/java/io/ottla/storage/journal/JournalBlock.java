@@ -57,10 +57,11 @@ final class JournalBlock {
     boolean add(JournalEntry entry) throws IOException {
         int start = bytes.position() + ENTRY_HEADER_BYTES;
         int length = entry.length();
-        if (!hasRoomFor(entry) || entry.segment().read(entry.position(), bytes.slice(start, length)) < length) {
+        if (!hasRoomFor(entry)
+                || entry.segment().file().file().read(entry.position(), bytes.slice(start, length)) < length) {
             return false;
         }
-        bytes.putLong(entry.mark().id()).putInt(entry.position()).putInt(length).position(start + length);
+        bytes.putLong(entry.markId()).putInt(entry.position()).putInt(length).position(start + length);
         return true;
     }
 

@@ -2,6 +2,7 @@ package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -55,7 +56,7 @@ public record JournalMark(Path folder, long baseOffset, long id) {
     /** Makes the entries so far needless. A deleted segment must then stay deleted, since it would lack their bytes. */
     public void forceSegment(Disk disk) throws IOException {
         try (DiskFile file = disk.open(segment(), Disk.Mode.WRITE)) {
-            Fsync.once(file);
+            Fsync.dataOnce(file);
         } catch (NoSuchFileException deleted) {
             disk.forceDirectory(folder);
         }

@@ -2,6 +2,10 @@ package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.FailedSyncException;
+import io.ottla.storage.disk.FailedSyncMark;
+import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.disk.ShortageException;
 import java.io.IOException;
@@ -36,6 +40,12 @@ public final class JournalReplay {
     /** By their id, which an operator's copy of a partition's folder shares. */
     private final Map<Long, List<JournalMark>> marks = new LinkedHashMap<>();
 
+    /** The segments stay open until they are forced, since a new descriptor might miss a failed writeback. */
+    private final Map<Path, DiskFile> written = new LinkedHashMap<>();
+
+    private final Set<Path> forced = new HashSet<>();
+    private final List<FailedSyncException> failedSyncs = new ArrayList<>();
+
     /**
      * The intact blocks of the newest round in a file.
      *
@@ -67,7 +77,12 @@ public final class JournalReplay {
     public static void apply(Disk disk, Path logDir) throws IOException {
         JournalFolder folder = new JournalFolder(disk, logDir);
         if (folder.exists()) {
-            new JournalReplay(folder).run();
+            try {
+                new JournalReplay(folder).run();
+            } catch (FailedSyncException maybeOfEarlierProcess) {
+                FailedSyncMark.set(disk, logDir);
+                new JournalReplay(folder).run();
+            }
         }
     }
 
@@ -75,11 +90,22 @@ public final class JournalReplay {
         findMarks();
         if (!marks.isEmpty()) {
             LOG.info("Applying the journal in {} to {} segments", folder.logDir(), marks.size());
-            boolean isWhole = copyFiles();
+            boolean isWhole;
+            try {
+                isWhole = copyFiles();
+            } finally {
+                forceWritten();
+            }
             List<JournalMark> all =
                     marks.values().stream().flatMap(List::stream).toList();
             for (JournalMark mark : all) {
-                workIn(mark.folder(), isWhole ? () -> mark.remove(disk) : () -> mark.forceSegment(disk));
+                workIn(mark.folder(), () -> forceUnlessWritten(mark));
+            }
+            if (!failedSyncs.isEmpty()) {
+                throw failedSyncs.getFirst();
+            }
+            for (JournalMark mark : isWhole ? all : List.<JournalMark>of()) {
+                workIn(mark.folder(), () -> disk.delete(mark.path()));
             }
             // A mark that came back would tell of a lost journal.
             for (JournalMark mark : all) {
@@ -89,6 +115,38 @@ public final class JournalReplay {
         // The logs that were deleted before a kill must not come back without the journal.
         disk.forceDirectory(folder.logDir());
         folder.delete();
+    }
+
+    /** Goes on after a failure, so that the next replay meets no old error. */
+    private void forceWritten() throws IOException {
+        for (DiskFile segment : written.values()) {
+            try (segment) {
+                Fsync.dataOnce(segment);
+            } catch (FailedSyncException refused) {
+                failedSyncs.add(refused);
+            }
+        }
+        forced.addAll(written.keySet());
+        written.clear();
+    }
+
+    private void forceUnlessWritten(JournalMark mark) throws IOException {
+        try {
+            if (!forced.contains(mark.segment())) {
+                mark.forceSegment(disk);
+            }
+        } catch (FailedSyncException refused) {
+            failedSyncs.add(refused);
+        }
+    }
+
+    private DiskFile open(Path path, Disk.Mode mode) throws IOException {
+        try {
+            return disk.open(path, mode);
+        } catch (OutOfFilesException tooMany) {
+            forceWritten();
+            return disk.open(path, mode);
+        }
     }
 
     private void findMarks() throws IOException {
@@ -141,7 +199,7 @@ public final class JournalReplay {
     }
 
     private Round copyFile(Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+        try (DiskFile file = open(path, Disk.Mode.READ)) {
             long size = file.size();
             JournalBlock block =
                     new JournalBlock(ByteBuffer.allocate(JournalBlock.capacityFor(size + JournalBlock.PAGE_BYTES)));
@@ -168,7 +226,11 @@ public final class JournalReplay {
     }
 
     private void write(Path path, int position, ByteBuffer content) throws IOException {
-        try (DiskFile segment = disk.open(path, Disk.Mode.WRITE)) {
+        try {
+            if (!written.containsKey(path)) {
+                written.put(path, open(path, Disk.Mode.WRITE));
+            }
+            DiskFile segment = written.get(path);
             if (!hasBarrier) {
                 checkEqual(segment, position, content);
             }

@@ -2,6 +2,7 @@ package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.wire.io.DirectMemory;
@@ -32,7 +33,7 @@ final class JournalWriter {
     private final long fileBytesMax;
     private final JournalBlock block;
     private final List<JournalEntry> inBlock = new ArrayList<>();
-    private final Map<Long, JournalMark> inRound = new LinkedHashMap<>();
+    private final Map<Long, MarkedSegment> inRound = new LinkedHashMap<>();
     private UnforcedSegments ofLastRound;
 
     /** Null until the round's first block. */
@@ -68,19 +69,19 @@ final class JournalWriter {
         if (block.add(entry)) {
             inBlock.add(entry);
         } else {
-            Fsync.once(entry.segment());
+            entry.segment().file().force();
         }
     }
 
     /** Forces the block. If the journal cannot take it, as on a full disk, the segments are forced instead. */
     void commit() throws IOException {
         if (!inBlock.isEmpty() && writeBlock()) {
-            Fsync.once(file);
+            Fsync.dataOnce(file);
             position += block.sizeBytes();
-            inBlock.forEach(entry -> inRound.put(entry.mark().id(), entry.mark()));
+            inBlock.forEach(entry -> inRound.put(entry.markId(), entry.segment()));
         } else {
             for (JournalEntry entry : inBlock) {
-                Fsync.once(entry.segment());
+                entry.segment().file().force();
             }
         }
         inBlock.clear();

@@ -13,21 +13,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class UnforcedSegments {
     private final JournalFolder folder;
-    private final Queue<JournalMark> marks;
+    private final Queue<MarkedSegment> segments;
     private volatile boolean isDone;
     private volatile IOException failure;
 
-    UnforcedSegments(JournalFolder folder, Collection<JournalMark> marks) {
+    UnforcedSegments(JournalFolder folder, Collection<MarkedSegment> segments) {
         this.folder = folder;
-        this.marks = new ConcurrentLinkedQueue<>(marks);
-        this.isDone = marks.isEmpty();
+        this.segments = new ConcurrentLinkedQueue<>(segments);
+        this.isDone = segments.isEmpty();
     }
 
     /** Returns when all are on disk. After a shortage, the next call does the rest. */
     void force() throws IOException {
-        for (JournalMark mark = marks.peek(); mark != null && failure == null; mark = marks.peek()) {
-            force(mark);
-            marks.remove(mark);
+        for (MarkedSegment segment = segments.peek(); segment != null && failure == null; segment = segments.peek()) {
+            force(segment);
+            segments.remove(segment);
         }
         if (failure != null) {
             throw failure;
@@ -39,10 +39,10 @@ final class UnforcedSegments {
         }
     }
 
-    private void force(JournalMark mark) throws ShortageException {
+    private void force(MarkedSegment segment) throws ShortageException {
         try {
-            if (folder.disk().exists(mark.path())) {
-                mark.forceSegment(folder.disk());
+            if (folder.disk().exists(segment.mark().path())) {
+                segment.force(folder.disk());
             }
         } catch (NoSuchFileException deleted) {
             // The log is deleted, or has forced the segment before a move.

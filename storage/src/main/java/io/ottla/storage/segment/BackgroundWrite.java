@@ -39,7 +39,7 @@ public final class BackgroundWrite {
 
     /** Adds a step that writes batches at {@code position}. The file stays open until the steps have ended. */
     void addBatches(LogFile file, long position, ByteBuffer[] batches) throws IOException {
-        PinnedFile open = file.opened().pin();
+        PinnedFile open = file.openedToWrite(position).pin();
         pinned.add(open);
         add(() -> open.file().write(position, joined(batches)), () -> {});
     }

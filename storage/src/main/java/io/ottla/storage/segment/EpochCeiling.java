@@ -32,7 +32,7 @@ public record EpochCeiling(Disk disk, int leaderEpochMax) {
             while (findNext(scan)) {
                 file.write((long) scan.position() + EPOCH_AT, epoch.clear());
             }
-            file.opened().file().force();
+            file.opened().force();
         } finally {
             file.close();
         }

@@ -63,6 +63,10 @@ public final class FileBudget {
         return (long) read.get() * EIGHTHS < (long) filesMax * eighths;
     }
 
+    boolean isSpent() {
+        return open.get() >= filesMax;
+    }
+
     boolean isExceeded() {
         return open.get() > filesMax;
     }

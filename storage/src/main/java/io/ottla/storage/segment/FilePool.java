@@ -24,6 +24,8 @@ public final class FilePool {
     private LogFile newest;
     private LogFile oldest;
     private int open;
+    private int kept;
+    private boolean forcesBeforeClosing;
 
     public FilePool(Disk disk, int maxOpen) {
         this(disk, maxOpen, ByteBuffer::allocateDirect);
@@ -72,7 +74,16 @@ public final class FilePool {
         return scan;
     }
 
+    /** From now on, a written file is forced before it makes room. For a thread that may wait for the disk. */
+    public void forceBeforeClosing() {
+        forcesBeforeClosing = true;
+    }
+
     PinnedFile open(Path path) throws IOException {
+        while (forcesBeforeClosing && oldest != null && budget.isSpent()) {
+            oldest.forceIfWritten();
+            oldest.close();
+        }
         DiskFile file = disk.open(path, Disk.Mode.WRITE);
         return new PinnedFile(file, path.toString(), budget);
     }
@@ -91,6 +102,26 @@ public final class FilePool {
             file.listed = true;
             open++;
         }
+        link(file);
+    }
+
+    /** Takes an open file off the list of those to close. Returns false if half of the budget is kept already. */
+    boolean keep(LogFile file) {
+        if (kept >= budget.filesMax() / 2) {
+            return false;
+        }
+        unlink(file);
+        kept++;
+        return true;
+    }
+
+    /** Undoes {@link #keep}. */
+    void takeBack(LogFile file) {
+        kept--;
+        link(file);
+    }
+
+    private void link(LogFile file) {
         file.older = newest;
         if (newest == null) {
             oldest = file;
@@ -101,7 +132,7 @@ public final class FilePool {
     }
 
     /**
-     * Closes all files. A file that is {@linkplain PinnedFile#pin pinned} closes when it is unpinned. The next use
+     * Closes all files that are not kept. A file that is {@linkplain PinnedFile#pin pinned} closes when it is unpinned. The next use
      * opens a file again.
      */
     public void closeAll() {

@@ -2,6 +2,7 @@ package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
@@ -16,12 +17,23 @@ import java.util.Optional;
  * needed. Used by the thread that owns the pool.
  */
 final class LogFile {
+    private static final int NOWHERE = Integer.MAX_VALUE;
+
     private final FilePool pool;
     private final Path folder;
     private final long baseOffset;
     private final Kind kind;
     private final Stage stage;
     private PinnedFile open;
+
+    /** The lowest position that was written since the last flush began. */
+    private int unflushedFrom = NOWHERE;
+
+    /** True if the file was closed since it got such bytes. */
+    private boolean wasClosedUnflushed;
+
+    /** True if the file is open, but not in the pool's list. */
+    private boolean isKept;
 
     // The file's place in the pool's list, which is sorted by last use. Only the pool uses these fields.
     LogFile newer;
@@ -82,16 +94,54 @@ final class LogFile {
         if (open == null) {
             open = pool.open(path());
         }
-        pool.used(this);
+        if (!isKept) {
+            pool.used(this);
+        }
         return open;
     }
 
+    /** Like {@link #opened}, before a write at this position. */
+    PinnedFile openedToWrite(long position) throws IOException {
+        unflushedFrom = (int) Math.min(unflushedFrom, position);
+        return opened();
+    }
+
+    /** Writes the unflushed bytes below {@code end} again, if a descriptor that is closed by now has written any. */
+    void beginFlush(int end, int rewrittenBytesMax) throws IOException {
+        if (wasClosedUnflushed) {
+            Fsync.rewrite(opened().file(), Math.max(unflushedFrom, end - rewrittenBytesMax), end);
+        }
+        wasClosedUnflushed = false;
+        // Another thread may be writing at the end.
+        unflushedFrom = end;
+    }
+
+    void forceIfWritten() throws IOException {
+        if (unflushedFrom != NOWHERE) {
+            open.force();
+            unflushedFrom = NOWHERE;
+        }
+    }
+
+    /** Keeps the pool from closing the file, until {@link #letClose}. Empty if it is closed, or too many are kept. */
+    Optional<PinnedFile> keepOpen() {
+        isKept = isKept || (listed && pool.keep(this));
+        return isKept ? Optional.of(open) : Optional.empty();
+    }
+
+    void letClose() {
+        if (isKept) {
+            isKept = false;
+            pool.takeBack(this);
+        }
+    }
+
     void write(long position, ByteBuffer[] buffers, int first, int count) throws IOException {
-        opened().file().write(position, buffers, first, count);
+        openedToWrite(position).file().write(position, buffers, first, count);
     }
 
     void write(long position, ByteBuffer buffer) throws IOException {
-        opened().file().write(position, buffer);
+        openedToWrite(position).file().write(position, buffer);
     }
 
     /** Work on an open file. */
@@ -134,12 +184,14 @@ final class LogFile {
      */
     void cut(long sizeBytes) throws IOException {
         truncate(sizeBytes);
-        opened().file().force();
+        opened().force();
     }
 
     /** Closes the file as soon as nothing else has it pinned. The next use opens it again. */
     void close() {
         if (open != null) {
+            letClose();
+            wasClosedUnflushed = unflushedFrom != NOWHERE;
             PinnedFile closing = open;
             open = null;
             pool.closed(this);

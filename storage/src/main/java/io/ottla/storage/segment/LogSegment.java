@@ -211,12 +211,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** Forces all files of a finished segment to disk. */
     public void force() throws IOException {
-        PinnedFile records = pinLog();
-        try {
-            records.file().force();
-        } finally {
-            records.unpin();
-        }
+        log.opened().force();
         forceIndexes();
     }
 

@@ -1,6 +1,8 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.FailedSyncException;
+import io.ottla.storage.disk.Fsync;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -26,6 +28,8 @@ public final class PinnedFile {
 
     private final AtomicInteger readers = new AtomicInteger();
 
+    private volatile FailedSyncException failure;
+
     /** The caller is the owner. */
     public PinnedFile(DiskFile file, String name, FileBudget budget) {
         this.file = file;
@@ -49,6 +53,36 @@ public final class PinnedFile {
             throw new IllegalStateException(name + " is closed already");
         }
         return this;
+    }
+
+    /** Forces the file, which the caller keeps open. After a failure, it fails for all its other holders too. */
+    public void force() throws FailedSyncException {
+        try {
+            Fsync.once(file);
+        } catch (FailedSyncException refused) {
+            failure = refused;
+        }
+        checkSynced();
+    }
+
+    /** Like {@link #force}, for a caller without a pin. Returns false if the file is closed. */
+    public boolean forceIfOpen() throws FailedSyncException {
+        if (holders.getAndUpdate(count -> count > 0 ? count + PIN : count) <= 0) {
+            checkSynced();
+            return false;
+        }
+        try {
+            force();
+            return true;
+        } finally {
+            unpin();
+        }
+    }
+
+    private void checkSynced() throws FailedSyncException {
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Removes a pin. To be called once for each, from any thread. */

@@ -1,7 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
@@ -144,7 +144,7 @@ final class SegmentIndexes {
         offsets.finishLater(write);
         times.finishLater(write);
         if (abortedEntries() > 0) {
-            write.add(transactions.file().apart(Disk.Mode.WRITE, DiskFile::force), () -> {});
+            write.add(transactions.file().apart(Disk.Mode.WRITE, Fsync::once), () -> {});
         }
     }
 
@@ -155,7 +155,7 @@ final class SegmentIndexes {
         try {
             pinUnforced(pinned);
             for (PinnedFile index : pinned) {
-                index.file().force();
+                index.force();
             }
         } catch (IOException refused) {
             noteUnforced();

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -199,7 +200,7 @@ final class SparseIndex {
                 file.apart(Disk.Mode.WRITE, open -> {
                     pending.of(open);
                     open.truncate(sizeBytes);
-                    open.force();
+                    Fsync.once(open);
                 }),
                 () -> {
                     written = entries;

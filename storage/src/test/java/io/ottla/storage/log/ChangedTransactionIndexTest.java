@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
@@ -51,7 +52,14 @@ class ChangedTransactionIndexTest {
     private RecoveredLog recover() {
         LogCheckpoint checkpoint = LogCheckpoint.NONE.withRecoveryPoint(bed.log.logEndOffset());
         RecoveryRequest request = new RecoveryRequest(
-                LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, checkpoint, true, bed.nowMs);
+                LogTestBed.PARTITION,
+                bed.folder,
+                bed.config(),
+                ProducerSettings.DEFAULTS,
+                checkpoint,
+                true,
+                bed.nowMs,
+                DroppedPages.NONE);
         ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, false);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected));
     }

@@ -23,4 +23,10 @@ class CompactionCrashTest {
     void aKillLosesNoWrittenRecord(Seeds seeds) {
         CRASHES.checkAfter(seeds, CrashScenario::startAfterKill);
     }
+
+    @Test
+    @Seeded(3)
+    void aRestartAfterAFailedFsyncLosesNoWrittenRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterFailedSync);
+    }
 }

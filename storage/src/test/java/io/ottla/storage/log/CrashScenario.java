@@ -7,6 +7,7 @@ import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.dirs.OpenRequest;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
@@ -77,6 +78,19 @@ abstract class CrashScenario {
         disk = disk.afterKill();
         start();
         checkAfterKill();
+    }
+
+    /** The last writebacks before the kill have failed. The next run flushes all, and then the power fails. */
+    void startAfterFailedSync() throws Exception {
+        disk = disk.afterKill();
+        disk.writeback().failInBackground(DIR.resolve(PARTITION.toString()));
+        if (random.nextBoolean()) {
+            disk.writeback().takeErrors(DIR);
+        }
+        FailedSyncMark.set(disk, DIR);
+        startAfterKill();
+        flush();
+        startAfterPowerLoss();
     }
 
     /** Stops cleanly, and starts again. */

@@ -24,6 +24,12 @@ class CrashTest {
         CRASHES.checkAfter(seeds, CrashScenario::startAfterKill);
     }
 
+    @Test
+    @Seeded(12)
+    void aRestartAfterAFailedFsyncLosesNoWrittenRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterFailedSync);
+    }
+
     /**
      * All records are deleted, the log goes on in a new segment, and the power fails before that segment is flushed.
      * This happens with seed 118 and a crash in disk operation 161.

@@ -17,6 +17,7 @@ import io.ottla.storage.log.read.FoundOffset;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.log.read.TimestampSearch;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -113,7 +114,8 @@ public final class LogTestBed {
                                 .withRecoveryPoint(recoveryPoint)
                                 .withCleanedOffset(cleanedOffset),
                         clean,
-                        nowMs));
+                        nowMs,
+                        DroppedPages.above(recoveryPoint, config().flushes(), false)));
     }
 
     /** Opens the log that a recovery has found. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.recovery.LogRecovery;
@@ -257,7 +258,8 @@ class SegmentListTest {
                 ProducerSettings.DEFAULTS,
                 checkpoint,
                 false,
-                bed.nowMs);
+                bed.nowMs,
+                DroppedPages.NONE);
         ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, evidence, false);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .health()

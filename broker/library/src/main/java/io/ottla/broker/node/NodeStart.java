@@ -165,6 +165,9 @@ public final class NodeStart {
         DiskWithSpare metadataDisk =
                 new DiskWithSpare(node.disk(), dirs.metadataDir().path());
         Controller controller = openController(dirs, metadataDisk, quorum);
+        if (broker.isEmpty() || !dirs.online().contains(dirs.metadataDir())) {
+            dirs.metadataDir().noteRecovered();
+        }
         secure(controller, tls);
         if (broker.isPresent()) {
             broker.get().serve(controller, beforeStop, quorum);

@@ -2,6 +2,7 @@ package io.ottla.storage.log.cut;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.Shortage;
@@ -64,7 +65,7 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
             return;
         }
         try (DiskFile segment = disk.open(segmentOf(piece), Disk.Mode.WRITE)) {
-            segment.force();
+            Fsync.once(segment);
             if (!piece.isWholeSegment()) {
                 CutRecords.copy(
                         disk,

@@ -4,6 +4,8 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.FailedSyncMark;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.journal.Journal;
@@ -72,7 +74,7 @@ public final class FlushTask {
         journal = end.journal();
         marks = end.begin(isAwaited);
         if (names.isEmpty() && files.size() == 1) {
-            entry = end.entryOf(files.getFirst().file());
+            entry = end.entry();
         }
     }
 
@@ -161,13 +163,14 @@ public final class FlushTask {
     private void forceRecords() {
         try {
             for (PinnedFile file : files) {
-                file.file().force();
+                file.force();
             }
         } catch (IOException refused) {
             if (journal != null) {
                 // It may now have the only copy of acknowledged records.
                 throw journal.fail(refused);
             }
+            FailedSyncMark.set(disk, names.logDir());
             throw new StorageFailure(
                     names.logDir(), "flushing " + names.folder().getFileName(), refused);
         }
@@ -175,7 +178,7 @@ public final class FlushTask {
 
     private void force(Path path) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
-            file.force();
+            Fsync.once(file);
         } catch (NoSuchFileException deletedMeanwhile) {
             // The snapshot was deleted with its segment, and is not needed.
         }

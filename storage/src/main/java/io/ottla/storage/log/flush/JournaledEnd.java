@@ -1,13 +1,15 @@
 package io.ottla.storage.log.flush;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
 import io.ottla.storage.journal.JournalMark;
+import io.ottla.storage.journal.MarkedSegment;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.AwaitedSegment;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.PinnedFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,7 @@ final class JournaledEnd {
     private final Journal journal;
 
     /** The marks whose files may exist. Only the last one can be in use. */
-    private final List<JournalMark> marks = new ArrayList<>(1);
+    private final List<Mark> marks = new ArrayList<>(1);
 
     /** The durable bytes of the marked segment. */
     private int position = UNMARKED;
@@ -37,19 +39,26 @@ final class JournaledEnd {
     private int nextPosition;
 
     /** The new mark of a flush that is not done. It has no entries, so the next try can use it. */
-    private Optional<JournalMark> pending = Optional.empty();
+    private Optional<Mark> pending = Optional.empty();
+
+    /** @param kept its file stays open while it has a mark */
+    record Mark(AwaitedSegment kept, MarkedSegment inJournal) {
+        boolean isOf(PinnedFile file) {
+            return inJournal.file().equals(file);
+        }
+    }
 
     /** The marks that a flush removes and creates, before it forces the log's folder. */
-    record Change(Journal journal, List<JournalMark> removed, Optional<JournalMark> created) {
+    record Change(Journal journal, List<Mark> removed, Optional<Mark> created) {
         /** Returns false if a shortage has prevented the new mark. The records are on disk all the same. */
         boolean apply(Disk disk) throws IOException {
-            for (JournalMark mark : removed) {
-                journal.release(mark);
+            for (Mark mark : removed) {
+                journal.release(mark.inJournal());
             }
             try {
                 if (created.isPresent()) {
                     journal.create();
-                    created.get().create(disk);
+                    created.get().inJournal().mark().create(disk);
                 }
                 return true;
             } catch (ShortageException passing) {
@@ -74,45 +83,55 @@ final class JournaledEnd {
      */
     Optional<Change> begin(boolean isAwaited) {
         LogSegment active = log.segments.active();
-        boolean isWanted = isAwaited && active.sizeBytes() > 0;
+        AwaitedSegment kept = new AwaitedSegment(active);
+        Optional<PinnedFile> file = isAwaited && active.sizeBytes() > 0 ? kept.keepOpen() : Optional.empty();
+        boolean isWanted = file.isPresent();
         nextPosition = isWanted ? active.sizeBytes() : UNMARKED;
-        if (isWanted ? position != UNMARKED && marks.getLast().baseOffset() == active.baseOffset() : marks.isEmpty()) {
+        if (isWanted ? position != UNMARKED && marks.getLast().isOf(file.get()) : marks.isEmpty()) {
             return Optional.empty();
         }
         position = UNMARKED;
-        pending = pending.filter(mark -> isWanted && mark.baseOffset() == active.baseOffset());
+        pending = pending.filter(mark -> isWanted && mark.isOf(file.get()));
         pending.ifPresent(marks::remove);
-        List<JournalMark> removed = List.copyOf(marks);
+        List<Mark> removed = List.copyOf(marks);
         if (isWanted && pending.isEmpty()) {
             long id = log.environment.random().nextLong();
-            pending = Optional.of(new JournalMark(log.folder, active.baseOffset(), id));
+            JournalMark mark = new JournalMark(log.folder, active.baseOffset(), id);
+            pending = Optional.of(new Mark(kept, new MarkedSegment(mark, file.get())));
         }
         pending.ifPresent(marks::add);
         return Optional.of(new Change(journal, removed, pending));
     }
 
     /** The new bytes of the flush that has just begun, if the journal can take them. */
-    Optional<JournalEntry> entryOf(DiskFile segment) {
+    Optional<JournalEntry> entry() {
         return position != UNMARKED && nextPosition - position <= JournalEntry.BYTES_MAX
-                ? Optional.of(new JournalEntry(marks.getLast(), segment, position, nextPosition - position))
+                ? Optional.of(new JournalEntry(marks.getLast().inJournal(), position, nextPosition - position))
                 : Optional.empty();
     }
 
     /** Ends a flush that is done. */
     void complete(Optional<Change> change, boolean hasMark) {
-        change.ifPresent(applied -> marks.removeAll(applied.removed()));
+        change.ifPresent(applied -> applied.removed().forEach(this::forget));
         pending = Optional.empty();
         position = hasMark ? nextPosition : UNMARKED;
     }
 
+    private void forget(Mark removed) {
+        marks.remove(removed);
+        if (marks.stream().noneMatch(mark -> mark.kept().equals(removed.kept()))) {
+            removed.kept().letClose();
+        }
+    }
+
     /** Frees the segments up to this base offset from the journal, so that their bytes may change. */
     void leave(long baseOffset) throws IOException {
-        if (marks.stream().anyMatch(mark -> mark.baseOffset() <= baseOffset)) {
+        if (marks.stream().anyMatch(mark -> mark.kept().segment().baseOffset() <= baseOffset)) {
             position = UNMARKED;
             nextPosition = UNMARKED;
             // They stay in the list, since a running flush may still create the last one.
-            for (JournalMark mark : marks) {
-                journal.release(mark);
+            for (Mark mark : marks) {
+                journal.release(mark.inJournal());
             }
             log.environment.disk().forceDirectory(log.folder);
         }

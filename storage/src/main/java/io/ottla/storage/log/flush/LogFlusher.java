@@ -3,6 +3,7 @@ package io.ottla.storage.log.flush;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.AwaitedSegment;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.PinnedFile;
 import java.io.IOException;
@@ -208,6 +209,9 @@ public final class LogFlusher {
             for (int i = first; i < log.segments.count() && isBefore(upToOffset, i, growing); i++) {
                 LogSegment segment = log.segments.get(i);
                 files.add(segment.pinLog());
+                if (log.config().flushes().isAwaited()) {
+                    new AwaitedSegment(segment).beginFlush();
+                }
                 if (segment != growing) {
                     segment.pinIndexes(files);
                 }

@@ -43,6 +43,7 @@ public final class LogCopy {
     public LogCopy(PartitionLog copy, LogEnvironment environment) {
         this.copy = copy;
         this.environment = environment;
+        environment.files().forceBeforeClosing();
     }
 
     /** The log is copied up to this offset. */

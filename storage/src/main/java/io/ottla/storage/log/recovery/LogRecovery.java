@@ -1,6 +1,7 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogCheckpoint;
@@ -105,9 +106,11 @@ public final class LogRecovery {
      */
     public static RecoveredLog recover(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
         try {
+            request.droppedPages().takeOldErrors(disk, request);
             return new LogRecovery(disk, FolderFacts.gather(disk, request, expected)).run();
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
+            FailedSyncMark.setAfter(refused, disk, logDir);
             throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
         }
     }
@@ -132,6 +135,7 @@ public final class LogRecovery {
             producers.settle(segments, firstOffset(), logEndOffset);
             Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
             health.doubt(UnexplainedGaps.in(folder, segments, health));
+            request.droppedPages().writeAgain(disk, request, segments, logEndOffset);
             for (JournalMark mark : folder.unappliedMarks()) {
                 mark.remove(disk);
             }

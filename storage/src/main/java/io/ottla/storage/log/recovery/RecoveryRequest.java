@@ -19,16 +19,18 @@ public record RecoveryRequest(
         ProducerSettings producerSettings,
         LogCheckpoint checkpoint,
         boolean cleanShutdown,
-        long nowMs) {
+        long nowMs,
+        DroppedPages droppedPages) {
     /** The request for a new log in an empty folder. */
     public static RecoveryRequest ofNew(
             TopicPartition partition, Path folder, LogConfig config, ProducerSettings producerSettings, long nowMs) {
-        return new RecoveryRequest(partition, folder, config, producerSettings, LogCheckpoint.NONE, true, nowMs);
+        return new RecoveryRequest(
+                partition, folder, config, producerSettings, LogCheckpoint.NONE, true, nowMs, DroppedPages.NONE);
     }
 
     /** The same request, but the ends of the files cannot be trusted, as after a kill. */
     public RecoveryRequest afterKill() {
-        return new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, false, nowMs);
+        return new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, false, nowMs, droppedPages);
     }
 
     boolean isTiered() {

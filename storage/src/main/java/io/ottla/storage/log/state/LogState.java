@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.CutFile;
@@ -364,6 +365,7 @@ public final class LogState {
 
     /** Ends the use of this log; returns the exception to throw. */
     StorageFailure fail(String doing, IOException cause) {
+        FailedSyncMark.setAfter(cause, environment.disk(), logDir());
         failure = new StorageFailure(logDir(), doing + " " + partition, cause);
         return failure;
     }

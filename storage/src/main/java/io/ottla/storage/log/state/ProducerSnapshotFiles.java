@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.BackgroundWrite;
@@ -97,7 +98,7 @@ public final class ProducerSnapshotFiles {
     /** Forces a snapshot that was written to disk. */
     public void force(long offset) throws IOException {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.WRITE)) {
-            file.force();
+            Fsync.once(file);
         }
     }
 

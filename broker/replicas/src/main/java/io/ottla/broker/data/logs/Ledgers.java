@@ -228,6 +228,7 @@ public final class Ledgers {
 
     /** Called when the disk of a folder has failed. */
     void folderFailed(LogDir dir) {
+        dir.noteFailed();
         if (areKept) {
             CacheWitness.withdraw(dirs.disk(), dir);
         }

@@ -14,6 +14,7 @@ import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -310,7 +311,8 @@ final class ShardMoves {
                                 .withLogStartOffset(partition.log().logStartOffset())
                                 .withRecoveryPoint(move.copiedTo()),
                         true,
-                        turn.nowMs()));
+                        turn.nowMs(),
+                        DroppedPages.NONE));
         return new PartitionLog(
                 partition.log().continuedIn(copy, move.swap().live(), move.cleanedOffset()),
                 partition.settings().log(),

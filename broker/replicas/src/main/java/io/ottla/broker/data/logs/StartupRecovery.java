@@ -165,6 +165,10 @@ final class StartupRecovery {
             recoverAndInstall(later, view, letClientsIn.get());
             LOG.info("Opened the logs in the background");
         }
+        // The failures of recoveries are queued before this.
+        keeper.execute(() -> dirs.online().stream()
+                .filter(dir -> !unrecovered.dirs().contains(dir))
+                .forEach(LogDir::noteRecovered));
     }
 
     /** @param whenQueued is run as soon as the logs can be {@linkplain #hurry hurried} */

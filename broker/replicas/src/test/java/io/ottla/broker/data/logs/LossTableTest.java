@@ -14,6 +14,7 @@ import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.recovery.LogRecovery;
@@ -183,7 +184,14 @@ class LossTableTest {
 
         String recover(boolean hasOtherReplicas) {
             RecoveryRequest request = new RecoveryRequest(
-                    PARTITION, FOLDER, LogConfig.of(configs), ProducerSettings.DEFAULTS, checkpoint, isStopped, 0);
+                    PARTITION,
+                    FOLDER,
+                    LogConfig.of(configs),
+                    ProducerSettings.DEFAULTS,
+                    checkpoint,
+                    isStopped,
+                    0,
+                    DroppedPages.NONE);
             ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, 0, evidence, false);
             try (LogLines lines = new LogLines("io.ottla.storage.log")) {
                 RecoveredLog log =

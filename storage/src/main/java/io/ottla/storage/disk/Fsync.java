@@ -1,0 +1,58 @@
+package io.ottla.storage.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/**
+ * Forces files that stay in use. When a writeback fails, Linux keeps the pages readable, counts them as clean, and never
+ * writes them. Only the descriptors that were open are sure to be told, once. So an fsync is never repeated, and it
+ * vouches only for bytes that were written while its descriptor was open.
+ */
+public final class Fsync {
+    private static final int BLOCK_BYTES = 256 * 1024;
+
+    private Fsync() {}
+
+    public static void once(DiskFile file) throws FailedSyncException {
+        try {
+            file.force();
+        } catch (IOException refused) {
+            throw new FailedSyncException(refused);
+        }
+    }
+
+    /** See {@link DiskFile#forceData}. */
+    public static void dataOnce(DiskFile file) throws FailedSyncException {
+        try {
+            file.forceData();
+        } catch (IOException refused) {
+            throw new FailedSyncException(refused);
+        }
+    }
+
+    /** Writes the bytes from {@code from} to {@code to} (exclusive) again, so that the next fsync vouches for them. */
+    public static void rewrite(DiskFile file, long from, long to) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(Math.clamp(to - from, 0, BLOCK_BYTES));
+        for (long position = from; position < to; position += block.capacity()) {
+            file.read(position, block.clear().limit((int) Math.min(block.capacity(), to - position)));
+            file.write(position, block.flip());
+        }
+    }
+
+    /** Forces the bytes from {@code position} on, which an earlier process has written. */
+    public static void inherited(Disk disk, Path path, long position) throws IOException {
+        try {
+            rewriteAndForce(disk, path, position);
+        } catch (FailedSyncException maybeOfEarlierProcess) {
+            rewriteAndForce(disk, path, position);
+        }
+    }
+
+    private static void rewriteAndForce(Disk disk, Path path, long position) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
+            rewrite(file, position, file.size());
+            once(file);
+        }
+    }
+}
