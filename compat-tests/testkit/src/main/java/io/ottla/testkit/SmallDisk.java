@@ -39,6 +39,9 @@ public final class SmallDisk implements AutoCloseable {
     private final Path filler;
     private final Thread unmountAtExit = new Thread(this::unmount, "unmount");
 
+    /** True if the image lies on a file system of its own. */
+    private boolean isThin;
+
     private SmallDisk(Path image, Path folder) {
         this.image = image;
         this.folder = folder;
@@ -59,6 +62,36 @@ public final class SmallDisk implements AutoCloseable {
         String image = disk.image.toString();
         return disk.keptIf(run("mkfs.exfat", image)
                 && run("mount", "-t", "exfat-fuse", "-o", "loop", image, disk.folder.toString()));
+    }
+
+    /** Like {@link #mount}, for a thin volume. Only the blocks in use take room in its store, which can be filled. */
+    public static Optional<SmallDisk> mountThin(Path temporary, long sizeBytes) throws IOException {
+        Path store = Files.createDirectories(temporary.resolve("store"));
+        String image = store.resolve("thin.img").toString();
+        SmallDisk disk = new SmallDisk(Path.of(image), Files.createDirectories(temporary.resolve("small-disk")));
+        disk.isThin = run("mount", "-t", "tmpfs", "-o", "size=" + sizeBytes, "none", store.toString());
+        // The file system's own journal keeps its room. Otherwise ext4 would give up, and need a remount.
+        boolean isMounted = disk.isThin
+                && run("truncate", "-s", Long.toString(sizeBytes), image)
+                && run("mkfs.ext4", "-q", "-b", "4096", "-E", "lazy_itable_init=0,lazy_journal_init=0", image)
+                && run("fallocate", "-l", Long.toString(sizeBytes), image)
+                && disk.mount();
+        if (disk.isThin && !isMounted) {
+            run("umount", store.toString());
+        }
+        return disk.keptIf(isMounted);
+    }
+
+    /** Fills the store of a thin volume. Writes still succeed, but their writeback to new blocks fails. */
+    public void fillStore() throws IOException {
+        if (!run("sync", "-f", folder.toString()) || !run("fstrim", folder.toString())) {
+            throw new IOException("cannot trim " + folder);
+        }
+        fill(image.resolveSibling("filler"));
+    }
+
+    public void makeRoomInStore() throws IOException {
+        Files.delete(image.resolveSibling("filler"));
     }
 
     private static SmallDisk unformatted(Path temporary, long sizeBytes) throws IOException {
@@ -88,6 +121,10 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Fills the file system completely. */
     public void fillUp() {
+        fill(filler);
+    }
+
+    private static void fill(Path filler) {
         byte[] block = new byte[BLOCK_BYTES];
         try (OutputStream out = Files.newOutputStream(filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (true) {
@@ -195,6 +232,9 @@ public final class SmallDisk implements AutoCloseable {
             run("fsfreeze", "--unfreeze", folder.toString());
             if (!run("umount", folder.toString()) && !run("umount", "--lazy", folder.toString())) {
                 throw new IllegalStateException("still mounted: " + folder);
+            }
+            if (isThin) {
+                run("umount", "--lazy", image.getParent().toString());
             }
         } catch (IOException e) {
             throw new IllegalStateException("still mounted: " + folder, e);

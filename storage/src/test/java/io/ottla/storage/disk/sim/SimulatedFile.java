@@ -1,7 +1,6 @@
 package io.ottla.storage.disk.sim;
 
 import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -79,8 +78,7 @@ final class SimulatedFile implements DiskFile {
         int before = knownFailures;
         knownFailures = inode.tellFailures();
         if (knownFailures != before) {
-            // As on a thin volume. An I/O error would be harder to mistake for a passing one.
-            throw new DiskFullException(path, null);
+            throw disk.writeback().tellFailure(path);
         }
     }
 

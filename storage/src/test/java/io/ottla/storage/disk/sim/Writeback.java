@@ -1,5 +1,7 @@
 package io.ottla.storage.disk.sim;
 
+import io.ottla.storage.disk.DiskFullException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.List;
 public final class Writeback {
     private final Volume volume;
     private final List<Path> failing = new ArrayList<>();
+
+    private boolean hasToldFailure;
 
     Writeback(Volume volume) {
         this.volume = volume;
@@ -30,6 +34,17 @@ public final class Writeback {
     /** Lets another program take the errors at or below this path, as {@code sync FILE} does. */
     public void takeErrors(Path path) {
         volume.filesAt(path).forEach(Inode::tellFailures);
+    }
+
+    /** True if an fsync of this process has failed. */
+    public boolean hasToldFailure() {
+        return hasToldFailure;
+    }
+
+    /** The error of a thin volume. An I/O error would be harder to mistake for a passing one. */
+    IOException tellFailure(Path path) {
+        hasToldFailure = true;
+        return new DiskFullException(path, null);
     }
 
     public void heal() {

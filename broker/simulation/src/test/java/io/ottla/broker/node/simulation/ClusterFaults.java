@@ -79,6 +79,7 @@ final class ClusterFaults {
                 node -> node.disk().leaveRoomFor(random.nextInt(random.nextBoolean() ? 300 : 300_000)));
         onNode(1, "no free file", node -> node.host.fileLimit.spendFor(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "a failing folder", this::failDir);
+        onNode(1, "a failed fsync", new FailedSyncs(cluster)::strike);
         onNode(3, "moves", this::moveReplicas);
         onNode(1, "moves", node -> {
             moveReplicas(node);

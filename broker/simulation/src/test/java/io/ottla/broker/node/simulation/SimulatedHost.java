@@ -101,8 +101,11 @@ final class SimulatedHost {
         return process;
     }
 
-    /** Starts the node, unless it is running or gone. */
+    /** Starts the node, unless it is running or gone. One that has lost a folder to a failed fsync is restarted. */
     void start() {
+        if (new FailedSyncs(cluster).needsRestart(this)) {
+            kill();
+        }
         if (process.isEmpty() && !isGone) {
             cluster.log().trace("node " + id + " starts");
             vanished.ifPresent(SimulatedProcess::resetConnections);
@@ -236,6 +239,7 @@ final class SimulatedHost {
         fileLimit.spendFor(0);
         disk.limitSpace(Long.MAX_VALUE);
         disk.crashIn(Long.MAX_VALUE);
+        disk.writeback().heal();
         process.ifPresent(SimulatedProcess::heal);
     }
 }

@@ -55,7 +55,7 @@ record DiskRules(Broker broker) {
             return Optional.of(of(Kind.FOLDER_OFFLINE, "The data folder " + place(folder.path()) + " is offline")
                     .because(
                             "A read or write has failed there, or the folder was removed or unmounted. The broker's log says which.")
-                    .remedy("Mount, repair or replace the disk, and restart the broker."));
+                    .remedy("Mount, repair or replace the disk, and restart the broker. A thin volume needs room in its store."));
         }
         if (!folder.hasSize()) {
             return Optional.empty();
