@@ -31,7 +31,7 @@ final class BatchFilter {
     private final OffsetMap keys;
     private final CleanedTransactions transactions;
     private final LastRecords lastRecords;
-    private final Limits limits;
+    private Limits limits;
     private final CompactionCount count;
     /**
      * True if a batch stays unchanged because of its size. It may have records that later tombstones delete, so these
@@ -86,6 +86,17 @@ final class BatchFilter {
     /** @param stillAborted the aborted transactions of which records are left. This method adds to the list */
     Verdict filter(RecordBatch batch, List<AbortedTransaction> stillAborted) {
         return batch.isControl() ? filterControl(batch, stillAborted) : filterRecords(batch);
+    }
+
+    /** From now on, none expires or gets a horizon. The records that they delete or abort may still be in the log. */
+    void keepTombstonesAndMarkers() {
+        limits = new Limits(
+                limits.mappedOffset(),
+                limits.highWatermark(),
+                limits.nowMs(),
+                0,
+                Moment.NEVER,
+                limits.unpackedBytesMax());
     }
 
     /** Decides about a legacy message whose records are unknown. */

@@ -31,6 +31,9 @@ final class CleanedSegment {
     private final RecordBatch view = new RecordBatch();
     private final ByteBuffer pending;
 
+    /** True once a batch had no room. Later ones are dropped, so the segment must not be used. */
+    private boolean isTooLarge;
+
     /** @param onWritten gets the number of bytes of each write to the log file; it may block to limit the rate */
     CleanedSegment(Disk disk, Compaction.Plan plan, long baseOffset, int bufferBytes, LongConsumer onWritten)
             throws IOException {
@@ -54,7 +57,9 @@ final class CleanedSegment {
     }
 
     void noteAborted(AbortedTransaction transaction) throws IOException {
-        segment.noteAborted(transaction);
+        if (!isTooLarge) {
+            segment.noteAborted(transaction);
+        }
     }
 
     private void writePending() throws IOException {
@@ -65,7 +70,13 @@ final class CleanedSegment {
 
     private void write(ByteBuffer batches) throws IOException {
         int size = batches.remaining();
-        if (size == 0) {
+        if (size == 0 || isTooLarge) {
+            return;
+        }
+        if (size > plan.roomBytes().getAsLong()) {
+            isTooLarge = true;
+            // The coordinators get their room back while the rest of the group is read.
+            delete();
             return;
         }
         // A tombstone grows when it gets its delete horizon, most of all in a legacy message.
@@ -80,9 +91,14 @@ final class CleanedSegment {
         }
     }
 
-    /** Writes the remaining batches and forces all files to disk. */
-    SegmentFacts finish() throws IOException {
+    /** Writes the remaining batches. Returns false if the disk had no room for all. */
+    boolean fits() throws IOException {
         writePending();
+        return !isTooLarge;
+    }
+
+    /** Forces all files of a segment that {@link #fits} to disk. */
+    SegmentFacts finish() throws IOException {
         segment.finish();
         try {
             segment.force();

@@ -3,6 +3,7 @@ package io.ottla.storage.compaction;
 import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +42,10 @@ public final class Compaction {
     private BatchFilter filter;
     private Iterator<List<SegmentFacts>> groups;
     private long mappedOffset;
+
+    /** Null unless a group stays as it was, because its new segment had no room. */
+    private DiskFullException passedOver;
+
     private volatile boolean cancelled;
 
     /**
@@ -51,6 +57,7 @@ public final class Compaction {
      * @param nowMs the time from which new delete horizons count
      * @param expiryMs tombstones and markers go if their horizon is no later than this
      * @param awaitedOffset tombstones and markers from this offset on stay, whatever their horizon
+     * @param roomBytes tells how much more the new files may take
      */
     public record Plan(
             Path folder,
@@ -63,7 +70,8 @@ public final class Compaction {
             Rules rules,
             long nowMs,
             long expiryMs,
-            long awaitedOffset) {}
+            long awaitedOffset,
+            LongSupplier roomBytes) {}
 
     /** The settings of the log that compaction depends on. */
     public record Rules(long deleteRetentionMs, int segmentBytes, int segmentIndexBytes, int indexIntervalBytes) {}
@@ -132,6 +140,7 @@ public final class Compaction {
      * Compacts the next group of segments; empty when all groups are done. The caller replaces the group by the new
      * segment before the next call.
      *
+     * @throws DiskFullException after the last group, if one had no room. The others may have made some by then
      * @throws io.ottla.storage.segment.CorruptLogException when a segment is damaged
      */
     public Optional<CleanedGroup> next() throws IOException, Cancelled {
@@ -151,6 +160,9 @@ public final class Compaction {
         }
         // Makes the caller's renames durable, before the caller stores how far the log is compacted.
         tools.disk().forceDirectory(plan.folder());
+        if (passedOver != null) {
+            throw passedOver;
+        }
         return Optional.empty();
     }
 
@@ -185,7 +197,7 @@ public final class Compaction {
                 .toList();
         groups = SegmentGroups.of(
                         mapped,
-                        plan.rules().segmentBytes(),
+                        Math.min(plan.rules().segmentBytes(), plan.roomBytes().getAsLong()),
                         plan.rules().segmentIndexBytes(),
                         range.firstUncleanableOffset())
                 .iterator();
@@ -275,6 +287,11 @@ public final class Compaction {
                 changed |= clean(segment, target);
             }
             long bytes = group.stream().mapToLong(SegmentFacts::sizeBytes).sum();
+            if (changed && !target.fits()) {
+                passedOver = new DiskFullException(plan.folder(), null);
+                filter.keepTombstonesAndMarkers();
+                return Optional.empty();
+            }
             if (!changed) {
                 count.copied(bytes, bytes);
                 return Optional.empty();

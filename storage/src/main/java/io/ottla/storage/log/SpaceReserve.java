@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.disk.Disk;
 import java.util.OptionalLong;
 
 /**
@@ -29,5 +30,10 @@ public record SpaceReserve(OptionalLong givenBytes) {
      */
     public long lastBytesOf(long totalBytes) {
         return Math.min(bytesOf(totalBytes), Math.min(SHARE_BYTES_MAX, totalBytes / SHARE)) / LAST_SHARE;
+    }
+
+    /** The room that a compaction may take for the moment. It reaches into the last part, since coordinators fill the rest. */
+    public long roomForCompaction(Disk.Space space) {
+        return space.usableBytes() - lastBytesOf(space.totalBytes()) / LAST_SHARE;
     }
 }

@@ -41,6 +41,17 @@ import org.slf4j.Logger;
 public final class LogCompactor {
     private static final Logger LOG = Loggers.of(LogCompactor.class);
     private static final long PAUSE_MS = 30_000;
+    private static final long PAUSE_MS_MAX = 600_000;
+
+    /** A compaction that fails for lack of room has read the whole log. So the pause is longer for a large one. */
+    private static final int PAUSE_PER_WORK = 4;
+
+    /** On a full disk, new records are worth a compaction from this share of the log on, within the next two bounds. */
+    private static final int URGENT_SHARE = 16;
+
+    private static final long URGENT_BYTES_MIN = 16 << 10;
+    private static final long URGENT_BYTES_MAX = 64 << 20;
+
     private static final List<Kind> FILES =
             List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);
 
@@ -54,6 +65,7 @@ public final class LogCompactor {
     private boolean uncleanable;
     private boolean paused;
     private long pausedMs;
+    private long begunMs;
 
     public LogCompactor(
             LogState log, LogFlusher flusher, LogReader reader, LogGuard guard, OptionalLong cleanedOffset) {
@@ -83,8 +95,32 @@ public final class LogCompactor {
      * due.
      */
     public Optional<DirtyRange> due(long nowMs) {
-        return dirtyRange(nowMs)
-                .filter(dirty -> dirty.isDue(log.config().compaction().minCleanableRatio()));
+        return dirtyRange(nowMs).filter(dirty -> isDue(dirty, nowMs));
+    }
+
+    /** A full disk takes no more records, so a log would never reach its {@code min.cleanable.dirty.ratio}. */
+    public boolean isDue(DirtyRange dirty, long nowMs) {
+        return dirty.isDue(log.config().compaction().minCleanableRatio()) || isUrgent(dirty.dirtyBytes(), nowMs);
+    }
+
+    /** True if the disk is full, and compaction might free it once the active segment is closed. */
+    public boolean needsRoll(long nowMs) {
+        return isUrgent(log.segments.active().sizeBytes(), nowMs) && canBegin(nowMs);
+    }
+
+    private boolean isUrgent(long dirtyBytes, long nowMs) {
+        return log.space.isShort(nowMs)
+                && dirtyBytes
+                        >= Math.clamp(log.segments.sizeBytes() / URGENT_SHARE, URGENT_BYTES_MIN, URGENT_BYTES_MAX);
+    }
+
+    private boolean canBegin(long nowMs) {
+        return log.config().cleanup().compacts()
+                && !uncleanable
+                && running == null
+                && !awaitsRepair()
+                && !isPaused(nowMs)
+                && (!log.space.isShort(nowMs) || log.space.roomForCompaction() > 0);
     }
 
     /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
@@ -101,10 +137,7 @@ public final class LogCompactor {
     }
 
     private Optional<DirtyRange> findDirtyRange(long nowMs) throws IOException {
-        if (!log.config().cleanup().compacts() || uncleanable || running != null || log.segments.count() < 2) {
-            return Optional.empty();
-        }
-        if (awaitsRepair() || isPaused(nowMs) || log.space.isShort(nowMs)) {
+        if (log.segments.count() < 2 || !canBegin(nowMs)) {
             return Optional.empty();
         }
         return Optional.of(DirtyRange.of(
@@ -121,8 +154,12 @@ public final class LogCompactor {
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
     private boolean isPaused(long nowMs) {
-        paused &= nowMs >= pausedMs && nowMs - pausedMs < PAUSE_MS;
+        paused &= nowMs >= pausedMs && nowMs - pausedMs < pauseMs();
         return paused;
+    }
+
+    private long pauseMs() {
+        return Math.clamp(PAUSE_PER_WORK * (pausedMs - begunMs), PAUSE_MS, PAUSE_MS_MAX);
     }
 
     /** Makes the next compactions keep the tombstones and markers from {@code offset} on, which a follower lacks. */
@@ -162,7 +199,9 @@ public final class LogCompactor {
                         log.config().segments().indexIntervalBytes()),
                 nowMs,
                 expiryMs,
-                awaitedOffset);
+                awaitedOffset,
+                log.space::roomForCompaction);
+        begunMs = nowMs;
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
         running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
         return running;
@@ -214,7 +253,7 @@ public final class LogCompactor {
         LOG.warn(
                 "Could not compact {} for lack of disk space, memory or open files. Trying again in {} ms: {}",
                 log.partition,
-                PAUSE_MS,
+                pauseMs(),
                 shortage.getMessage());
     }
 
@@ -293,14 +332,15 @@ public final class LogCompactor {
                 deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
             }
         }
+        log.environment
+                .deletions()
+                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
         rename(cleaned, Stage.SWAP, Stage.LIVE);
         LogSegment replacement = new LogSegment(
                 log.environment.files(), log.folder, cleaned, old.getLast().createdMs(), 0);
         log.segments.replace(first, old.size(), replacement);
         log.noteNamesChanged();
-        log.environment
-                .deletions()
-                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
+
         reader.forget();
         log.ownFiles.afterChange();
     }
@@ -308,7 +348,7 @@ public final class LogCompactor {
     private void rename(SegmentFacts segment, Stage from, Stage to) throws IOException {
         for (Kind kind : FILES) {
             if (kind != Kind.TRANSACTION_INDEX || segment.abortedEntries() > 0) {
-                log.environment.disk().rename(path(segment, kind, from), path(segment, kind, to));
+                log.withRoom(() -> log.environment.disk().rename(path(segment, kind, from), path(segment, kind, to)));
             }
         }
     }

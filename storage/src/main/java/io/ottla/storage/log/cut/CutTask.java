@@ -9,6 +9,7 @@ import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.Optional;
  * @param rewrites how often the log had been compacted or truncated when the task was made
  */
 public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piece> pieces, long rewrites) {
+    private static final int SPARE_BYTES = 8 << 10;
+    private static final int SPARE_BYTES_PER_PIECE = 256;
+
     /** The bytes of a segment from {@code position} up to its end at {@code sizeBytes}, and the file that gets them. */
     public record Piece(long baseOffset, int position, int sizeBytes, CutFile file) {
         boolean isWholeSegment() {
@@ -38,6 +42,9 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
             CutRecords.requireRoom(disk, folder, 0);
             for (Piece piece : pieces) {
                 save(disk, piece);
+            }
+            try (DiskFile spare = disk.open(spare(), Disk.Mode.CREATE)) {
+                spare.write(0, ByteBuffer.allocate(SPARE_BYTES + pieces.size() * SPARE_BYTES_PER_PIECE));
             }
         } catch (IOException refused) {
             throw failure(folder, refused);
@@ -78,6 +85,11 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
 
     Path segmentOf(Piece piece) {
         return folder.resolve(SegmentFileName.of(piece.baseOffset(), SegmentFileName.Kind.LOG));
+    }
+
+    /** A file that keeps room for the new names, in case the disk fills while the log is cut. */
+    Path spare() {
+        return folder.resolve("cutting-spare.deleted");
     }
 
     /** The name of a copy until the log is cut. A start of Ottla or Kafka deletes a file of this name. */

@@ -183,6 +183,7 @@ public final class LogCuts {
     /** Cuts the log after the task has run. The caller must store the recovery point before it appends again. */
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
+        delete(task.spare(), nowMs);
         guard.run("truncating", () -> {
             cutter.truncation.leaveJournal();
             cutter.truncation.dropEmptyEnd(nowMs);
@@ -207,10 +208,10 @@ public final class LogCuts {
         Disk disk = log.environment.disk();
         Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
         if (!piece.isWholeSegment() || disk.exists(source)) {
-            rename(source, piece.file());
+            log.withRoom(() -> rename(source, piece.file()));
         }
         if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
-            log.segments.get(log.segments.floor(piece.baseOffset())).beginAnew();
+            log.withRoom(log.segments.get(log.segments.floor(piece.baseOffset()))::beginAnew);
         }
     }
 
@@ -221,6 +222,7 @@ public final class LogCuts {
 
     /** Deletes the copy that a task has made, and leaves the log as it is. */
     public void cancel(CutTask task, long nowMs) {
+        delete(task.spare(), nowMs);
         task.pieces().stream()
                 .filter(piece -> !piece.isWholeSegment())
                 .forEach(piece -> delete(task.copyOf(piece), nowMs));

@@ -60,6 +60,11 @@ public final class LogRetention {
         return run(() -> closedBeforeStart(nowMs), nowMs);
     }
 
+    /** Closes the active segment, unless batches are staged or the disk has no room for the next one. */
+    public void rollIfIdle(long nowMs) {
+        guard.runRepeatable("rolling", () -> appender.rollAtEnd(nowMs));
+    }
+
     /** True if a closed segment lies wholly before the log's start. */
     public boolean hasSegmentBeforeStart() {
         return log.segments.floor(log.logStartOffset()) > 0;
@@ -101,8 +106,45 @@ public final class LogRetention {
 
     private int expired(long nowMs) throws IOException {
         Retention retention = log.config().cleanup().deletes() ? log.config().retention() : Retention.FOREVER;
-        int count = count(log, retention, nowMs);
-        return count > 0 && log.health.isRepairable() ? confirmed(count, retention, nowMs) : count;
+        int due = count(log, retention, nowMs);
+        if (!log.health.isRepairable()) {
+            return due;
+        }
+        int count = due > 0 ? confirmed(due, retention, nowMs) : 0;
+        if (count < log.segments.count() && isExpiredButUncommitted(count, retention, nowMs)) {
+            truncation.startAt(log.highWatermark());
+        }
+        return count;
+    }
+
+    /**
+     * Tells if only its uncommitted end keeps a segment from expiring. Followers on full disks cannot copy that end until
+     * they may delete the records before it.
+     */
+    private boolean isExpiredButUncommitted(int index, Retention retention, long nowMs) throws IOException {
+        LogSegment segment = log.segments.get(index);
+        long committed = log.highWatermark();
+        long endOffset = log.endOfSegment(index);
+        if (retention.retentionMs() < 0
+                || log.health.isDamaged()
+                || limitOf(log) < committed
+                || committed <= Math.max(segment.baseOffset(), log.logStartOffset())
+                || committed >= endOffset) {
+            return false;
+        }
+        long oldestKeptMs = log.environment.expiryMs(nowMs) - retention.retentionMs();
+        if (segment.newestMs() < oldestKeptMs) {
+            confirmNewest(index, nowMs);
+        }
+        return segment.newestMs() < oldestKeptMs;
+    }
+
+    private void confirmNewest(int index, long nowMs) throws IOException {
+        try {
+            log.segments.get(index).confirmNewest(log.endOfSegment(index), nowMs);
+        } catch (NoSuchFileException | CorruptLogException unreadable) {
+            LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
+        }
     }
 
     private int deleteRecords(int wanted, long nowMs) throws IOException {
@@ -121,11 +163,7 @@ public final class LogRetention {
     private int confirmed(int count, Retention retention, long nowMs) throws IOException {
         int atAnyAge = count(log, new Retention(-1, retention.retentionBytes()), nowMs);
         for (int i = atAnyAge; i < count; i++) {
-            try {
-                log.segments.get(i).confirmNewest(log.endOfSegment(i), nowMs);
-            } catch (NoSuchFileException | CorruptLogException unreadable) {
-                LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
-            }
+            confirmNewest(i, nowMs);
         }
         int expired = count(log, retention, nowMs);
         // Missing records may be as young as the segment after them.

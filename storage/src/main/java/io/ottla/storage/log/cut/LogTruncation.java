@@ -178,7 +178,10 @@ public final class LogTruncation implements LogGuard.Undo {
     }
 
     private void beginAt(long offset, long nowMs) throws IOException {
-        log.segments.add(LogSegment.create(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs()));
+        LogSegment first =
+                LogSegment.withoutFiles(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs());
+        log.withRoom(first::createFiles);
+        log.segments.add(first);
         forceNames();
         log.noteRestarted(offset);
         log.health.keepWithin(offset, offset);

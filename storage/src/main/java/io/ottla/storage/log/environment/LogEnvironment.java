@@ -6,7 +6,9 @@ import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.segment.FilePool;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,6 +66,13 @@ public final class LogEnvironment {
 
     public PendingDeletions deletions() {
         return deletions;
+    }
+
+    /** Removes and returns the deletions whose delay is over, and all on full disks. */
+    public List<PendingDeletions.Deletion> takeDueDeletions(long nowMs) {
+        List<PendingDeletions.Deletion> due = new ArrayList<>(deletions.takeDue(nowMs));
+        due.addAll(deletions.takeEarly(deletion -> gaugeOf(deletion.logDir()).isShort(nowMs)));
+        return due;
     }
 
     public Disk disk() {

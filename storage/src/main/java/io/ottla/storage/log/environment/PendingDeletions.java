@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * Files that were renamed to {@code .deleted} and wait for {@code file.delete.delay.ms}. Owned by one thread, whose
@@ -45,6 +46,10 @@ public final class PendingDeletions {
     public record Deletion(Path logDir, List<Path> files, long dueMs, Optional<Path> keptAs) {
         public Deletion(Path logDir, List<Path> files, long dueMs) {
             this(logDir, files, dueMs, Optional.empty());
+        }
+
+        public boolean isIn(Path folder) {
+            return files.stream().allMatch(file -> folder.equals(file.getParent()));
         }
 
         /** The same deletion for a folder whose files all exist elsewhere, so that it keeps none. */
@@ -128,6 +133,14 @@ public final class PendingDeletions {
      */
     public List<Deletion> takeAll() {
         return take(Moment.NEVER);
+    }
+
+    /** Removes and returns these deletions, due or not. Readers keep the files that they have open. */
+    public List<Deletion> takeEarly(Predicate<Deletion> which) {
+        List<Deletion> taken = new ArrayList<>();
+        queue.removeIf(waiting -> which.test(waiting.deletion()) && taken.add(waiting.deletion()));
+        taken.forEach(deletion -> waitingFiles -= deletion.files().size());
+        return taken;
     }
 
     private List<Deletion> take(long upToMs) {

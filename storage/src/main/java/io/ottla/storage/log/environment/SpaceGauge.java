@@ -108,14 +108,22 @@ public final class SpaceGauge {
         trustedUntilMs = nowMs + MEASURE_WHILE_SHORT_MS;
     }
 
-    private void measure(long bytes, long nowMs) {
-        Disk.Space space;
+    /** Reads the room that a compaction may take now. Unlike the other methods, any thread may call it. */
+    public long roomForCompaction() {
+        return reserve.roomForCompaction(space());
+    }
+
+    private Disk.Space space() {
         try {
-            space = disk.space(folder);
+            return disk.space(folder);
         } catch (IOException unknown) {
             // While the free space is unknown, writes are allowed.
-            space = new Disk.Space(Long.MAX_VALUE, Long.MAX_VALUE);
+            return new Disk.Space(Long.MAX_VALUE, Long.MAX_VALUE);
         }
+    }
+
+    private void measure(long bytes, long nowMs) {
+        Disk.Space space = space();
         long reserved = reserve.bytesOf(space.totalBytes());
         long free = space.usableBytes() - (isShort ? reserved + reserved / 4 : reserved);
         boolean wasShort = isShort;

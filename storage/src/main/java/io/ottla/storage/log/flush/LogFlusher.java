@@ -166,8 +166,10 @@ public final class LogFlusher {
             lastFlushMs = nowMs;
             return begun;
         }
-        // Uploads wait for the flush, also of segments that were closed before a kill.
-        return rolled || log.config().tier().isEnabled()
+        // Uploads and compactions wait for the flush, also of segments that were closed before a kill.
+        return rolled
+                        || log.config().tier().isEnabled()
+                        || log.config().cleanup().compacts()
                 ? begin(log.segments.active().baseOffset())
                 : Optional.empty();
     }

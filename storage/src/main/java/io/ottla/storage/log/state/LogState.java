@@ -12,6 +12,7 @@ import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.environment.SpaceGauge;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.LogSegment;
@@ -378,6 +379,25 @@ public final class LogState {
         switch (shortage) {
             case DiskFullException full -> space.noteFull(nowMs);
             case OutOfFilesException none -> environment.files().closeAll();
+        }
+    }
+
+    /**
+     * Runs a step that takes a new name, in the middle of a change that cannot be undone. If the disk has just filled,
+     * the step is repeated in the room of the log's files that wait for their deletion.
+     */
+    public void withRoom(LogGuard.Change step) throws IOException {
+        try {
+            step.run();
+        } catch (DiskFullException full) {
+            for (PendingDeletions.Deletion deletion : environment.deletions().takeEarly(one -> one.isIn(folder))) {
+                for (Path file : deletion.files()) {
+                    environment.disk().delete(file);
+                }
+            }
+            // A file system's journal hands out freed blocks only after its commit.
+            environment.disk().forceDirectory(folder);
+            step.run();
         }
     }
 

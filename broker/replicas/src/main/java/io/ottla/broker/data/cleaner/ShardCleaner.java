@@ -142,8 +142,7 @@ final class ShardCleaner {
             search.add(partition);
             Optional<DirtyRange> dirty = dirtyRange(partition, turn);
             dirty.ifPresent(search::add);
-            double minRatio = partition.settings().log().compaction().minCleanableRatio();
-            if (dirty.isPresent() && dirty.get().isDue(minRatio)) {
+            if (dirty.isPresent() && partition.log().compactor().isDue(dirty.get(), turn.nowMs())) {
                 Choice choice = new Choice(partition, dirty.get());
                 best = best == null || choice.comesBefore(best) ? choice : best;
             }
@@ -161,8 +160,19 @@ final class ShardCleaner {
                         .guarded(
                                 partition,
                                 turn,
-                                () -> partition.log().compactor().dirtyRange(turn.nowMs()),
+                                () -> {
+                                    rollOnFullDisk(partition, turn);
+                                    return partition.log().compactor().dirtyRange(turn.nowMs());
+                                },
                                 Optional::empty);
+    }
+
+    /** No append would close the active segment. The next search finds it flushed. */
+    private void rollOnFullDisk(Partition partition, ShardTurn turn) {
+        if (partition.log().compactor().needsRoll(turn.nowMs())) {
+            partition.log().retention().rollIfIdle(turn.nowMs());
+            table.touch(partition, turn);
+        }
     }
 
     private void granted(ShardTurn turn) {

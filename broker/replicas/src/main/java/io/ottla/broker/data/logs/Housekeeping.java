@@ -154,6 +154,6 @@ final class Housekeeping {
     }
 
     private void takeDueDeletions(long nowMs) {
-        table.environment().deletions().takeDue(nowMs).forEach(deletions);
+        table.environment().takeDueDeletions(nowMs).forEach(deletions);
     }
 }

@@ -28,7 +28,9 @@ record DiskRules(Broker broker) {
     private static final Duration FORECAST_NOTICE = Duration.ofDays(1);
 
     private static final String MAKE_ROOM =
-            "Enlarge the volume, delete topics, or lower their retention.ms or retention.bytes.";
+            "Enlarge the volume, delete topics, or lower their retention.ms or retention.bytes."
+                    + " Compacted topics ignore both. They are compacted when the disk is full, so lower their"
+                    + " min.compaction.lag.ms if they have one.";
 
     static List<Finding> apply(ClusterState state) {
         return state.brokers().stream()
@@ -52,10 +54,12 @@ record DiskRules(Broker broker) {
 
     private Optional<Finding> ofFolder(Folder folder) {
         if (!folder.isOnline()) {
-            return Optional.of(of(Kind.FOLDER_OFFLINE, "The data folder " + place(folder.path()) + " is offline")
-                    .because(
-                            "A read or write has failed there, or the folder was removed or unmounted. The broker's log says which.")
-                    .remedy("Mount, repair or replace the disk, and restart the broker. A thin volume needs room in its store."));
+            return Optional.of(
+                    of(Kind.FOLDER_OFFLINE, "The data folder " + place(folder.path()) + " is offline")
+                            .because(
+                                    "A read or write has failed there, or the folder was removed or unmounted. The broker's log says which.")
+                            .remedy(
+                                    "Mount, repair or replace the disk, and restart the broker. A thin volume needs room in its store."));
         }
         if (!folder.hasSize()) {
             return Optional.empty();
