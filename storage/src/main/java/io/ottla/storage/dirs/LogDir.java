@@ -125,7 +125,7 @@ public final class LogDir {
     /** Called when the start has recovered all logs in this folder. */
     public void noteRecovered() {
         if (hadFailedSync) {
-            LOG.info("The disk of {} had failed. All records that it may have missed are on it now", path);
+            LOG.info("A disk had failed, so the unflushed records in {} were written again", path);
             FailedSyncMark.clear(disk, path);
         }
     }

@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.disk.FailedSyncException;
 import io.ottla.storage.disk.NameTooLongException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.RefusalReason;
@@ -34,7 +35,16 @@ public class StorageFailure extends RuntimeException {
      * True if the whole data folder has failed; false for a shortage, and for a single file that cannot be accessed.
      */
     public boolean concernsLogDir() {
-        return switch (getCause()) {
+        return concernsLogDir(getCause());
+    }
+
+    /** Like {@link #concernsLogDir()}, for files that the caller deletes. The bytes that a failed fsync has dropped are then no loss. */
+    public boolean outlastsItsFiles() {
+        return concernsLogDir(getCause() instanceof FailedSyncException sync ? sync.getCause() : getCause());
+    }
+
+    private static boolean concernsLogDir(Throwable cause) {
+        return switch (cause) {
             case ShortageException passing -> false;
             case NoPermissionException oneFile -> false;
             case NameTooLongException oneFile -> false;

@@ -145,7 +145,9 @@ final class ShardMoves {
      * not be undone.
      */
     private static boolean isHarmless(StorageFailure failure, Partition partition) {
-        return !failure.concernsLogDir()
+        boolean isOfCopy = !failure.logDir()
+                .equals(partition.log().folder().toAbsolutePath().getParent());
+        return !(isOfCopy ? failure.outlastsItsFiles() : failure.concernsLogDir())
                 && failure.getSuppressed().length == 0
                 && !partition.log().hasFailed();
     }
@@ -220,7 +222,7 @@ final class ShardMoves {
         if (failure.isPresent()) {
             LOG.error("Could not move {} to {}", move.partition(), move.future().dir(), failure.get());
             drop(move);
-            if (failure.get() instanceof StorageFailure refused && refused.concernsLogDir()) {
+            if (failure.get() instanceof StorageFailure refused && refused.outlastsItsFiles()) {
                 table.failures().storageFailed(refused, turn);
             }
             return;
