@@ -63,6 +63,7 @@ final class Accidents {
         ONE_SURVIVOR(1),
         LONG_ABSENCE(2),
         WRONG_DEFAULT(1),
+        SHARED(8),
         SERIES(4);
 
         private final int weight;
@@ -120,6 +121,7 @@ final class Accidents {
             case ONE_SURVIVOR -> loseTwo();
             case LONG_ABSENCE -> stayAway();
             case WRONG_DEFAULT -> mistype();
+            case SHARED -> new SharedAccidents(cluster, disks).causeAny();
             case SERIES -> series();
         };
         new Runbook(cluster)

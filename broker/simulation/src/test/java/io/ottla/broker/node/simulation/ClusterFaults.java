@@ -16,6 +16,9 @@ final class ClusterFaults {
     /** The chance of a fault in a step is its weight divided by this. */
     private static final int ALL_WEIGHTS = 200;
 
+    /** So rarely does a fault strike all nodes, or all partitions, at once. */
+    private static final int SHARED_ONE_IN = 6;
+
     private final SimulatedCluster cluster;
     private final SimulatedNetwork network;
     private final RandomGenerator random;
@@ -40,7 +43,7 @@ final class ClusterFaults {
         network.becomeLossy();
         faults.addAll(Collections.nCopies(5, network::mend));
         faults.addAll(Collections.nCopies(8, () -> cluster.hosts().forEach(SimulatedHost::start)));
-        faults.add(() -> cluster.anyOf(cluster.hosts()).disk().limitSpace(Long.MAX_VALUE));
+        faults.add(() -> oneOrAll(cluster.hosts()).forEach(host -> host.disk().limitSpace(Long.MAX_VALUE)));
         addFaultsOfProcesses();
         if (severity == Severity.DESTRUCTIVE || cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
             addPowerFailures();
@@ -86,10 +89,10 @@ final class ClusterFaults {
             failDir(node);
         });
         if (severity == Severity.DESTRUCTIVE) {
-            add(2, () -> disks.backUp(cluster.anyOf(cluster.hosts())));
-            add(
+            onHost(2, disks::backUp);
+            onHost(
                     6,
-                    () -> end(cluster.anyOf(cluster.hosts()), host -> {
+                    victim -> end(victim, host -> {
                         host.kill();
                         disks.strike(host);
                     }));
@@ -99,7 +102,7 @@ final class ClusterFaults {
     private void addFaultsOfTheCluster(Severity severity) {
         add(1, () -> network.cut(cluster.anyOf(addressesOfNodes()), cluster.anyOf(addressesOfNodes())));
         if (cluster.plan().nodes() > 1) {
-            add(2, new LinkFaults(cluster)::strike);
+            onHost(2, new LinkFaults(cluster)::strike);
         }
         onNode(1, "isolation", node -> isolate(random.nextBoolean() ? List.of(node.id) : List.of(node.id, -node.id)));
         // The controller goes on deciding until it notices.
@@ -124,20 +127,30 @@ final class ClusterFaults {
         }
     }
 
+    private <T> List<T> oneOrAll(List<T> victims) {
+        return random.nextInt(SHARED_ONE_IN) == 0 ? victims : List.of(cluster.anyOf(victims));
+    }
+
+    private void onHost(int weight, Consumer<SimulatedHost> fault) {
+        add(weight, () -> oneOrAll(cluster.hosts()).forEach(fault));
+    }
+
     private void onNode(int weight, String what, Consumer<SimulatedProcess> fault) {
         add(
                 weight,
-                () -> cluster.anyRunning().ifPresent(node -> {
-                    cluster.log().trace("node " + node.id + " gets " + what);
-                    fault.accept(node);
-                    node.wake();
-                }));
+                () -> oneOrAll(cluster.hosts()).stream()
+                        .flatMap(host -> host.process().stream())
+                        .forEach(node -> {
+                            cluster.log().trace("node " + node.id + " gets " + what);
+                            fault.accept(node);
+                            node.wake();
+                        }));
     }
 
     private void onPartition(int weight, Consumer<PartitionId> fault) {
         add(weight, () -> {
             if (!cluster.metadata().partitions().isEmpty()) {
-                fault.accept(cluster.anyOf(cluster.metadata().partitions()));
+                oneOrAll(cluster.metadata().partitions()).forEach(fault);
             }
         });
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -174,6 +175,36 @@ final class DiskFaults {
                         () -> host.files().flipBit(segment, (long) Byte.SIZE * batch.position() + bit));
             }
         });
+    }
+
+    /** Flips a bit of the same batch on all replicas, or deletes its segment. All nodes must be down. */
+    void damageOneBatchEverywhere() {
+        CommittedRecords records = cluster.anyOf(cluster.checks().withKeyed());
+        if (!records.history.due().isEmpty()) {
+            long offset = cluster.anyOf(List.copyOf(records.history.due()));
+            for (SimulatedHost host : records.files.replicas()) {
+                harm(
+                        host,
+                        List.of(records),
+                        "damage to " + records.id + " at " + offset,
+                        () -> damage(host, records, offset));
+            }
+        }
+    }
+
+    private void damage(SimulatedHost host, CommittedRecords records, long offset) {
+        records.spoil(host);
+        for (Path segment : records.files.segmentsOn(host)) {
+            Optional<RecordBatch> batch = host.files().batches(segment).stream()
+                    .filter(one -> one.baseOffset() == offset)
+                    .findFirst();
+            if (batch.isPresent() && random.nextInt(4) == 0) {
+                withHoles.add(host);
+                host.files().delete(segment);
+            } else if (batch.isPresent()) {
+                host.files().flipBit(segment, (long) Byte.SIZE * (batch.get().position() + RecordBatch.HEADER_SIZE));
+            }
+        }
     }
 
     /**

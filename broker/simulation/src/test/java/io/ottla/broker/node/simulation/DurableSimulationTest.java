@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class DurableSimulationTest {
     private static final int PATIENCE_MS = 60_000;
+    private static final int STORM_STEPS = 300;
 
     @Test
     @Seeded(100)
@@ -33,6 +34,38 @@ class DurableSimulationTest {
                 new Healing(cluster).run();
             }
         });
+    }
+
+    /** The run allows no excuse, and spares no copy. */
+    @Test
+    @Seeded(40)
+    void powerFailuresLoseNothingDuringMovesAndCutsOfTheNetwork(Seeds seeds) {
+        seeds.forEach(seed -> {
+            RandomGenerator random = new SplittableRandom(seed);
+            ClusterPlan drawn = ClusterPlan.random(Pace.HURRIED, random);
+            Set<ClusterPlan.Trait> traits = EnumSet.of(ClusterPlan.Trait.FLUSHES);
+            traits.addAll(drawn.traits());
+            try (var cluster =
+                    new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 5, drawn.minInSync(), traits), random)) {
+                cluster.found();
+                storm(cluster);
+                new Healing(cluster).run();
+            }
+        });
+    }
+
+    private static void storm(SimulatedCluster cluster) {
+        ClusterFaults faults = new ClusterFaults(cluster, ClusterFaults.Severity.DISRUPTIVE);
+        for (int step = 0; step < STORM_STEPS; step++) {
+            switch (cluster.random().nextInt(150)) {
+                case 0, 1, 2, 3 -> cluster.metadata().partitions().forEach(new ElectionFaults(cluster)::reassign);
+                case 4, 5 -> new LinkFaults(cluster).strike(cluster.anyOf(cluster.hosts()));
+                case 6 -> failPower(cluster, false);
+                default -> faults.strike();
+            }
+            cluster.step();
+        }
+        failPower(cluster, false);
     }
 
     @Test

@@ -87,7 +87,7 @@ final class KeyedWriter extends SimulatedClient {
                 values(records.files.batchesOn(host).sorted(Comparator.comparingLong(RecordBatch::baseOffset)), start);
         records.history.latestOfKey().forEach((key, latest) -> {
             long offset = latest.baseOffset();
-            boolean isRight = isTombstone(latest) || offset < start
+            boolean isRight = (isTombstone(latest) || offset < start)
                     ? !values.containsKey(key)
                     : values.getOrDefault(key, -1L) == offset;
             if (!isRight

@@ -61,7 +61,7 @@ record LinkFaults(SimulatedCluster cluster) {
         }
     }
 
-    private void dropAnyLargePackets(int id) {
+    void dropAnyLargePackets(int id) {
         dropLargePackets(id, cluster.anyOf(List.of(Direction.values())), cluster.anyOf(List.of(MTU, TINY_MTU)));
     }
 
@@ -79,8 +79,8 @@ record LinkFaults(SimulatedCluster cluster) {
     }
 
     /** One fault of a storm. */
-    void strike() {
-        int id = cluster.anyOf(cluster.brokers());
+    void strike(SimulatedHost host) {
+        int id = host.id;
         switch (cluster.random().nextInt(3)) {
             case 0 -> blockPort(id);
             case 1 -> blockCallsOf(id);

@@ -71,7 +71,7 @@ final class LogHistory {
         Long before = line.all().floorKey(batch.lastOffset());
         if (before != null && at(before).nextOffset() > offset) {
             // Compaction rewrites tombstones and markers.
-            return isCleaned && !due.contains(before)
+            return (isCleaned && !due.contains(before))
                     ? at(before).partitionLeaderEpoch() == batch.partitionLeaderEpoch()
                     : batch.bytes().equals(line.all().get(before));
         }

@@ -33,20 +33,38 @@ record Shortages(SimulatedCluster cluster, SimulatedHost victim) {
 
     /** Consumers ask a node with few files for old records, and do not read the responses. */
     int slowReaders() {
-        victim.kill();
-        victim.fileLimit.lower();
+        return slowReaders(List.of(victim));
+    }
+
+    private int slowReaders(List<SimulatedHost> hosts) {
+        for (SimulatedHost host : hosts) {
+            host.kill();
+            host.fileLimit.lower();
+        }
         awaitInSync("with the low limit", IN_SYNC_MS);
-        cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, victim.id));
+        cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, cluster.anyOf(hosts).id));
         List<Answered<ApiMessage>> unread = new ArrayList<>();
-        while (unread.size() < SLOW_READERS) {
-            unread.add(listener().answerUnread(ApiKey.FETCH, FETCH_VERSION, fetchOfOldRecords()));
+        SimulatedHost restarted = anyOther();
+        for (int reader = 0; reader < SLOW_READERS; reader++) {
+            for (SimulatedHost host : hosts) {
+                var answer = listener(host).answerUnread(ApiKey.FETCH, FETCH_VERSION, fetchOfOldRecords());
+                if (host != restarted) {
+                    unread.add(answer);
+                }
+            }
             cluster.step(1 + cluster.random().nextInt(10));
         }
-        anyOther().kill();
+        restarted.kill();
         awaitInSync("while responses are unread", IN_SYNC_MS);
-        assertThat(victim.fileLimit.refusals()).as("refused files and sockets").isZero();
+        assertThat(hosts.stream().mapToInt(host -> host.fileLimit.refusals()).sum())
+                .as("refused files and sockets")
+                .isZero();
         unread.forEach(answer -> SentRecords.read(answer.response()));
         return WRITES_MS;
+    }
+
+    static int slowReadersOfAll(SimulatedCluster cluster) {
+        return new Shortages(cluster, cluster.anyOf(cluster.hosts())).slowReaders(cluster.hosts());
     }
 
     private FetchRequest fetchOfOldRecords() {
@@ -67,18 +85,33 @@ record Shortages(SimulatedCluster cluster, SimulatedHost victim) {
         cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, victim.id));
         SimulatedHost restarted = anyOther();
         restarted.kill();
+        leak(victim);
+        return awaitReturn();
+    }
+
+    static int leakedConnectionsOfAll(SimulatedCluster cluster) {
+        Shortages shortages = new Shortages(cluster, cluster.anyOf(cluster.hosts()));
+        cluster.hosts().forEach(shortages::leak);
+        shortages.anyOther().kill();
+        return shortages.awaitReturn();
+    }
+
+    private void leak(SimulatedHost host) {
         SimulatedPlaces places = new SimulatedPlaces(PLACES);
         for (int leaked = cluster.random().nextInt(PLACES, 2 * PLACES); leaked > 0; leaked--) {
             places.connect("application", cluster.network().nowMs());
         }
-        listener().admitBy(places);
+        listener(host).admitBy(places);
+    }
+
+    private int awaitReturn() {
         cluster.run(cluster.random().nextInt(3_000));
         awaitInSync("while the leak lasts", IN_SYNC_MS);
         return WRITES_MS;
     }
 
-    private SimulatedListener listener() {
-        return victim.brokerPort.accepting().orElseThrow();
+    private static SimulatedListener listener(SimulatedHost host) {
+        return host.brokerPort.accepting().orElseThrow();
     }
 
     private SimulatedHost anyOther() {
