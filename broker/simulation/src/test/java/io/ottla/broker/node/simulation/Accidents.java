@@ -63,7 +63,8 @@ final class Accidents {
         ONE_SURVIVOR(1),
         LONG_ABSENCE(2),
         WRONG_DEFAULT(1),
-        SHARED(8),
+        SHARED(6),
+        ONE_BATCH_DAMAGED_EVERYWHERE(2),
         SERIES(4);
 
         private final int weight;
@@ -85,6 +86,10 @@ final class Accidents {
     void causeAny() {
         if (cluster.plan().has(ClusterPlan.Trait.COORDINATORS) && random.nextInt(3) == 0) {
             cause(Kind.POWER_FAILURE);
+            return;
+        }
+        if (cluster.excuses().allows(Excuse.OPERATOR_GIVES_UP) && random.nextInt(6) == 0) {
+            cause(Kind.ONE_BATCH_DAMAGED_EVERYWHERE);
             return;
         }
         cause(cluster.anyOf(Stream.of(Kind.values())
@@ -122,6 +127,7 @@ final class Accidents {
             case LONG_ABSENCE -> stayAway();
             case WRONG_DEFAULT -> mistype();
             case SHARED -> new SharedAccidents(cluster, disks).causeAny();
+            case ONE_BATCH_DAMAGED_EVERYWHERE -> new SharedAccidents(cluster, disks).damageOneBatch();
             case SERIES -> series();
         };
         new Runbook(cluster)

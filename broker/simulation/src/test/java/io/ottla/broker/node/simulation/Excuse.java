@@ -19,6 +19,9 @@ enum Excuse {
     /** A transaction has lost one of its own batches, markers or states. */
     TORN_TRANSACTION,
 
+    /** A leader has a hole in records that were never committed, but the other replicas cannot prove that. */
+    UNPROVEN_HOLE,
+
     /** No replica has the records in a hole, so the operator must give them up. */
     OPERATOR_GIVES_UP;
 

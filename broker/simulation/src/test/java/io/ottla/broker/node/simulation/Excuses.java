@@ -27,7 +27,12 @@ final class Excuses {
 
     /** Allows the losses that follow if faults take the last copy of a batch. With fsync, only damage can do that. */
     void allowLosses() {
-        allow(Excuse.LAST_COPY_DAMAGED, Excuse.OPERATOR_GIVES_UP, Excuse.TORN_TRANSACTION, Excuse.BLIND_ELECTION);
+        allow(
+                Excuse.LAST_COPY_DAMAGED,
+                Excuse.OPERATOR_GIVES_UP,
+                Excuse.UNPROVEN_HOLE,
+                Excuse.TORN_TRANSACTION,
+                Excuse.BLIND_ELECTION);
         if (!cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
             allow(Excuse.NEVER_FLUSHED, Excuse.FORCED_ELECTION);
         }
@@ -39,6 +44,8 @@ final class Excuses {
      */
     void spareLastCopies() {
         sparesLastCopies = true;
+        // Only committed batches are spared.
+        allow(Excuse.UNPROVEN_HOLE);
         if (!cluster.plan().comparesLogs()) {
             // A copy is of no use to an election that does not look at it.
             allow(Excuse.BLIND_ELECTION, Excuse.TORN_TRANSACTION);

@@ -104,6 +104,12 @@ final class LogHistory {
         return first != null && at(first).nextOffset() > offset;
     }
 
+    /** True if a committed batch has a record with this offset. */
+    boolean covers(long offset) {
+        Long first = line.all().floorKey(offset);
+        return first != null && at(first).nextOffset() > offset;
+    }
+
     /** True for a batch that is due, and for a tombstone that is not lost: a log that ends before it brings a key back. */
     boolean matters(long offset) {
         return due.contains(offset)

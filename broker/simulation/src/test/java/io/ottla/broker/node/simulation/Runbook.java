@@ -1,6 +1,9 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.partition.PartitionLog;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -29,8 +32,26 @@ record Runbook(SimulatedCluster cluster) {
         return cluster.checks().withKeyed().stream().filter(this::isStuck).findFirst();
     }
 
-    /** True if all replicas run, and the leader has a damaged offset that none of them can deliver. */
     private boolean isStuck(CommittedRecords records) {
+        return lackedByAll(records).anyMatch(offset -> records.history.covers(offset) || !canReplaceLeader(records));
+    }
+
+    /** True if the followers can prove that they have all committed records. */
+    private boolean canReplaceLeader(CommittedRecords records) {
+        PartitionRegistration now = cluster.metadata().of(records.id);
+        List<Integer> sure = now.replicas().without(now.leader()).toList().stream()
+                .filter(node -> records.logOn(cluster.host(node))
+                        .filter(log -> log.health().trust() == LogTrust.SURE)
+                        .isPresent())
+                .toList();
+        return cluster.plan().minInSync() > 1
+                && !cluster.plan().has(ClusterPlan.Trait.KAFKA_PEER)
+                && now.isr().size() == 1
+                && (sure.size() == now.replicas().size() - 1 || sure.stream().anyMatch(now.elr()::contains));
+    }
+
+    /** The leader's damaged offsets that no replica can deliver. Empty while a replica is down. */
+    private LongStream lackedByAll(CommittedRecords records) {
         return cluster
                 .running(cluster.metadata().of(records.id).leader())
                 .filter(SimulatedProcess::isServing)
@@ -39,7 +60,7 @@ record Runbook(SimulatedCluster cluster) {
                 .flatMap(log -> log.health().damage().stream())
                 .flatMapToLong(hole -> LongStream.range(hole.fromOffset(), hole.toOffset()))
                 .filter(offset -> !records.history.isDue(offset))
-                .anyMatch(offset -> holdsForAll(
+                .filter(offset -> holdsForAll(
                         records,
                         log -> log.logEndOffset() <= offset
                                 || log.coldReads().damageAt(offset).isPresent()));
@@ -52,7 +73,10 @@ record Runbook(SimulatedCluster cluster) {
     }
 
     private void giveUp(CommittedRecords records) {
-        cluster.excuses().use(Excuse.OPERATOR_GIVES_UP, records.id + " at " + records.history.lost());
+        List<Long> offsets = lackedByAll(records).boxed().toList();
+        Excuse excuse =
+                offsets.stream().anyMatch(records.history::covers) ? Excuse.OPERATOR_GIVES_UP : Excuse.UNPROVEN_HOLE;
+        cluster.excuses().use(excuse, records.id + " at " + offsets);
         cluster.clients().replaceWriters(records);
         configure(records, "true");
         until(

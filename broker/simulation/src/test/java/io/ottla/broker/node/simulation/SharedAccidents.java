@@ -37,12 +37,20 @@ record SharedAccidents(SimulatedCluster cluster, DiskFaults disks) {
                         () -> Shortages.slowReadersOfAll(cluster),
                         () -> Shortages.leakedConnectionsOfAll(cluster),
                         this::mistype,
-                        () -> damage(disks::damageOneBatchEverywhere),
-                        () -> damage(disks::damageOneBatchEverywhere),
+                        () -> passing("a wrong clock", AFTER_END_MS, SharedAccidents::setClock),
                         () -> damage(() -> cluster.hosts().forEach(disks::flipBit)),
                         () -> damage(() -> cluster.hosts().forEach(disks::cutTail)),
                         () -> damage(() -> cluster.hosts().forEach(disks::restore))))
                 .getAsInt();
+    }
+
+    int damageOneBatch() {
+        return damage(disks::damageOneBatchEverywhere);
+    }
+
+    /** Only one clock is ahead, since data expires if most are. */
+    private static void setClock(SimulatedProcess node) {
+        node.host.clock.setOffBy(node.id == 1 ? HostClock.YEAR_MS : -HostClock.BEHIND_MS / node.id);
     }
 
     private int passing(String what, int withinMs, Consumer<SimulatedProcess> fault) {
