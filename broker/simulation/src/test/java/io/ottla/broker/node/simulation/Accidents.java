@@ -63,6 +63,8 @@ final class Accidents {
         ONE_SURVIVOR(1),
         LONG_ABSENCE(2),
         WRONG_DEFAULT(1),
+        VOTER_ROLLED_BACK(2),
+        UNCOMMITTED_DAMAGED(2),
         SHARED(6),
         ONE_BATCH_DAMAGED_EVERYWHERE(2),
         SERIES(4);
@@ -126,6 +128,8 @@ final class Accidents {
             case ONE_SURVIVOR -> loseTwo();
             case LONG_ABSENCE -> stayAway();
             case WRONG_DEFAULT -> mistype();
+            case VOTER_ROLLED_BACK -> new LoneHolders(cluster, disks, hosts).rollBackVoter();
+            case UNCOMMITTED_DAMAGED -> new LoneHolders(cluster, disks, hosts).damageUncommitted();
             case SHARED -> new SharedAccidents(cluster, disks).causeAny();
             case ONE_BATCH_DAMAGED_EVERYWHERE -> new SharedAccidents(cluster, disks).damageOneBatch();
             case SERIES -> series();

@@ -177,19 +177,18 @@ final class DiskFaults {
         });
     }
 
-    /** Flips a bit of the same batch on all replicas, or deletes its segment. All nodes must be down. */
+    /** Damages the same batch on all replicas. All nodes must be down. */
     void damageOneBatchEverywhere() {
         CommittedRecords records = cluster.anyOf(cluster.checks().withKeyed());
         if (!records.history.due().isEmpty()) {
             long offset = cluster.anyOf(List.copyOf(records.history.due()));
-            for (SimulatedHost host : records.files.replicas()) {
-                harm(
-                        host,
-                        List.of(records),
-                        "damage to " + records.id + " at " + offset,
-                        () -> damage(host, records, offset));
-            }
+            records.files.replicas().forEach(host -> damageBatch(host, records, offset));
         }
+    }
+
+    /** Flips a bit of the batch that begins at this offset, or deletes its segment. */
+    void damageBatch(SimulatedHost host, CommittedRecords records, long offset) {
+        harm(host, List.of(records), "damage to " + records.id + " at " + offset, () -> damage(host, records, offset));
     }
 
     private void damage(SimulatedHost host, CommittedRecords records, long offset) {

@@ -17,6 +17,7 @@ final class TornTransactions {
     private static final byte ONGOING = 1;
 
     private final Set<Id> torn = new HashSet<>();
+    private final Set<String> names = new HashSet<>();
     private final Set<Mixed> mixed = new HashSet<>();
 
     /** With transaction version 2, each transaction has an epoch of its own. */
@@ -27,8 +28,6 @@ final class TornTransactions {
     }
 
     private record Mixed(PartitionId partition, Id transaction) {}
-
-    private final Set<String> names = new HashSet<>();
 
     TornTransactions(List<CommittedRecords> logs) {
         for (CommittedRecords log : logs) {
@@ -44,8 +43,9 @@ final class TornTransactions {
                 .forEach(batch -> names.add(TransactionHistory.nameOf(batch)));
     }
 
+    /** A lost marker tears nothing: the leader learns the outcome from the coordinator's log. */
     private void noteLost(PartitionId partition, RecordBatch batch) {
-        if (batch.isTransactional()) {
+        if (batch.isTransactional() && !batch.isControl()) {
             torn.add(Id.of(batch));
         } else if (partition.topic().equals(STATES)) {
             try (RecordReader states = RecordReader.open(batch, Integer.MAX_VALUE)) {
@@ -73,7 +73,7 @@ final class TornTransactions {
                 .ifPresent(next -> mixed.add(new Mixed(log.id, Id.of(next))));
     }
 
-    /** True if the transaction has lost a batch, a marker or a state, so that its commit may be incomplete. */
+    /** True if the transaction has lost a batch or a state, so that its commit may be incomplete. */
     boolean isTorn(String transaction) {
         return names.contains(transaction);
     }
