@@ -90,19 +90,12 @@ record StoredFiles(SimulatedDisk disk) {
     void write(Path file, byte[] bytes) {
         unchecked(() -> {
             disk.createFolders(file.getParent());
+            if (disk.exists(file)) {
+                disk.writeback().takeErrors(file);
+            }
             try (DiskFile opened = disk.open(file, Disk.Mode.CREATE)) {
                 opened.truncate(0);
                 opened.write(0, ByteBuffer.wrap(bytes));
-            }
-            return file;
-        });
-        writeBack(file);
-    }
-
-    /** Brings a file and its name to the disk. */
-    void writeBack(Path file) {
-        unchecked(() -> {
-            try (DiskFile opened = disk.open(file, Disk.Mode.CREATE)) {
                 opened.force();
             }
             for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
@@ -110,6 +103,11 @@ record StoredFiles(SimulatedDisk disk) {
             }
             return file;
         });
+    }
+
+    /** Brings a file and its name to the disk, also pages that a failed fsync has dropped. */
+    void writeBack(Path file) {
+        write(file, copyOf(file));
     }
 
     void flipBit(Path file, long bit) {
