@@ -2,6 +2,7 @@ package io.ottla.wire.api;
 
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
+import io.ottla.wire.message.AssignReplicasToDirsRequest;
 import io.ottla.wire.message.BrokerHeartbeatRequest;
 import io.ottla.wire.message.CreatePartitionsRequest;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -43,6 +44,10 @@ public final class PrivateTags {
     /** Makes a probe and its answer larger than any packet. */
     @CarriedBy({ApiVersionsRequest.class, ApiVersionsResponse.class})
     public static final int PADDING = 15_004;
+
+    /** Names the partition epoch in which a replica has chosen to step aside. */
+    @CarriedBy(AssignReplicasToDirsRequest.PartitionData.class)
+    public static final int ASIDE_EPOCH = 15_000;
 
     /** Names the brokers that the sender cannot reach. */
     @CarriedBy(BrokerHeartbeatRequest.class)

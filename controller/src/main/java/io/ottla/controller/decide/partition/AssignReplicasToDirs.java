@@ -28,8 +28,18 @@ import java.util.stream.Stream;
 public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignment> assignments)
         implements Command<List<ErrorCode>> {
 
-    /** @param directory the id of the folder that holds the broker's replica */
-    public record Assignment(Uuid directory, Uuid topicId, int partitionId) {}
+    /**
+     * @param directory the id of the folder that holds the broker's replica
+     * @param partitionEpoch the epoch in which a working replica has chosen to step aside. The report is ignored in any
+     *     other epoch, since the replicas that it counts on may have left. {@link #ANY_EPOCH} for all other reports
+     */
+    public record Assignment(Uuid directory, Uuid topicId, int partitionId, int partitionEpoch) {
+        public static final int ANY_EPOCH = -1;
+
+        public Assignment(Uuid directory, Uuid topicId, int partitionId) {
+            this(directory, topicId, partitionId, ANY_EPOCH);
+        }
+    }
 
     public AssignReplicasToDirs {
         assignments = List.copyOf(assignments);
@@ -78,6 +88,10 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         }
         if (!partition.replicas().contains(brokerId)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        }
+        if (assignment.partitionEpoch() != Assignment.ANY_EPOCH
+                && assignment.partitionEpoch() != partition.partitionEpoch()) {
+            return ErrorCode.INVALID_UPDATE_VERSION;
         }
         if (partition.replicas().size() > 1 && input.sessions().hasFailed(brokerId, partition.directoryOf(brokerId))) {
             // A replica stays in a failed folder until its broker restarts. So this is a delayed copy of an earlier

@@ -12,6 +12,7 @@ import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.storage.segment.SegmentFacts;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ public final class ColdRead {
     private int goodBytes;
     private long nextOffset;
     private boolean lackedFiles;
+    private boolean isReadError;
     private Optional<Damage> damage = Optional.empty();
 
     /** The extent of a check. */
@@ -92,6 +94,7 @@ public final class ColdRead {
             refuse(0, damaged.damage());
         } catch (IOException | RuntimeException | OutOfMemoryError refused) {
             if (isLossOfFile(refused)) {
+                isReadError = !(refused instanceof NoSuchFileException || refused instanceof EOFException);
                 refuse(
                         0,
                         new Damage(
@@ -207,5 +210,10 @@ public final class ColdRead {
     /** The damage after the good bytes. */
     public Optional<Damage> damage() {
         return damage;
+    }
+
+    /** True if the {@link #damage} is an error of the disk, which may pass. */
+    public boolean isReadError() {
+        return isReadError;
     }
 }

@@ -68,12 +68,13 @@ public final class ColdReads {
     private ColdRead read(long startOffset, int maxBytes, int aheadBytes, ColdRead.Check check) {
         int index = log.segments.floor(startOffset);
         long endOffset = log.endOfSegment(index);
+        boolean isRetry = check == ColdRead.Check.SCRUB && log.health.hasOnlyReadErrors();
         SegmentCheck.Expected expected = switch (check) {
             case RECORDS -> new SegmentCheck.Expected(endOffset, endOffset, new LeaderEpochCache());
             case REPLICA, SCRUB ->
                 new SegmentCheck.Expected(
                         endOffset,
-                        Math.min(endOffset, nextDamage(startOffset)),
+                        isRetry ? endOffset : Math.min(endOffset, nextDamage(startOffset)),
                         new LeaderEpochCache(log.epochs.cache().entries()));
         };
         ColdRead.Source source = new ColdRead.Source(

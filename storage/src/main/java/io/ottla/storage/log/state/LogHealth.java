@@ -15,6 +15,7 @@ public final class LogHealth {
     private LogTrust trust;
     private List<OffsetRange> damage;
 
+    private boolean hasOnlyReadErrors;
     private List<OffsetRange> doubtedGaps = List.of();
     private long hiddenEndOffset;
 
@@ -36,8 +37,9 @@ public final class LogHealth {
         return onChange != null;
     }
 
+    /** The facts for the next start. It tries again where the disk has only refused to read. */
     public LogCondition condition() {
-        return new LogCondition(trust, damage);
+        return new LogCondition(trust, hasOnlyReadErrors ? List.of() : damage);
     }
 
     public LogTrust trust() {
@@ -62,6 +64,33 @@ public final class LogHealth {
         if (fromOffset >= toOffset) {
             return false;
         }
+        boolean becomesLasting = hasOnlyReadErrors();
+        hasOnlyReadErrors = false;
+        if (becomesLasting && onChange != null) {
+            onChange.run();
+        }
+        return add(fromOffset, toOffset);
+    }
+
+    /** Like {@link #noteDamage}, for records that the disk has refused to read. */
+    public boolean noteReadError(OffsetRange range) {
+        hasOnlyReadErrors |= damage.isEmpty();
+        return add(range.fromOffset(), range.toOffset());
+    }
+
+    /** True if the log is damaged, but may prove sound when it is read again. */
+    public boolean hasOnlyReadErrors() {
+        return hasOnlyReadErrors && isDamaged();
+    }
+
+    /** Takes back the first read errors, after these offsets were read and found sound. */
+    public void noteReadable(long fromOffset, long toOffset) {
+        if (hasOnlyReadErrors() && fromOffset <= damage.getFirst().fromOffset()) {
+            keepDamageWithin(toOffset, Long.MAX_VALUE);
+        }
+    }
+
+    private boolean add(long fromOffset, long toOffset) {
         List<OffsetRange> all = new ArrayList<>();
         long from = fromOffset;
         long to = toOffset;
@@ -119,6 +148,10 @@ public final class LogHealth {
                 endDoubt(gap);
             }
         }
+        keepDamageWithin(logStartOffset, logEndOffset);
+    }
+
+    private void keepDamageWithin(long logStartOffset, long logEndOffset) {
         List<OffsetRange> kept = new ArrayList<>();
         for (OffsetRange range : damage) {
             long from = Math.max(range.fromOffset(), logStartOffset);

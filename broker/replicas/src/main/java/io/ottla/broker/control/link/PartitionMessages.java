@@ -124,7 +124,9 @@ final class PartitionMessages {
             directories
                     .computeIfAbsent(assignment.directory(), any -> new LinkedHashMap<>())
                     .computeIfAbsent(assignment.topicId(), any -> new ArrayList<>())
-                    .add(new AssignReplicasToDirsRequest.PartitionData().partitionIndex(assignment.partitionId()));
+                    .add(new AssignReplicasToDirsRequest.PartitionData()
+                            .partitionIndex(assignment.partitionId())
+                            .unknownTaggedFields(AsideEpochField.of(assignment.partitionEpoch())));
         }
         List<AssignReplicasToDirsRequest.DirectoryData> data = new ArrayList<>();
         directories.forEach((directory, byTopic) -> {

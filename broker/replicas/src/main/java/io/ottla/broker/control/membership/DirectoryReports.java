@@ -80,7 +80,7 @@ public final class DirectoryReports {
         controller.assignReplicasToDirs(command, new CommandReply<>() {
             @Override
             public void done(List<ErrorCode> errors) {
-                // An error means that the partition is gone, or no longer on this broker.
+                // An error means that the partition is gone, has changed, or is no longer on this broker.
                 owner.sendEvenIfFull(turn -> taken(next.size()));
             }
 

@@ -16,15 +16,19 @@ public final class AsideReports {
         this.keeper = keeper;
     }
 
-    /** Reports the replica in {@code LOST}. It stays there even if its log moves to another data folder. */
-    public void stepAside(ReplicaId replica) {
-        keeper.execute(() -> status.report(status.replicaDirs().stepAside(replica)));
+    /**
+     * Reports the replica in {@code LOST}, if the partition is still in this epoch. It stays
+     * there even if its log moves to another data folder.
+     */
+    public void stepAside(ReplicaId replica, int partitionEpoch) {
+        keeper.execute(() -> status.report(status.replicaDirs().stepAside(replica, partitionEpoch)));
     }
 
     /** Like {@link #stepAside}, but does not wait for the keeper, which may be waiting for the same disk. */
-    public void leaveSlowDisk(ReplicaId replica) {
-        status.report(List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition())));
-        stepAside(replica);
+    public void leaveSlowDisk(ReplicaId replica, int partitionEpoch) {
+        status.report(
+                List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch)));
+        stepAside(replica, partitionEpoch);
     }
 
     /** Reports the replica in its data folder, unless its log has failed meanwhile. */

@@ -14,8 +14,10 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -34,7 +36,9 @@ final class ReplicaDirs {
     private final Set<Uuid> own = new HashSet<>();
 
     private final Set<ReplicaId> failed = new HashSet<>();
-    private final Set<ReplicaId> aside = new HashSet<>();
+
+    /** The replicas that step aside, each with its {@link Assignment#partitionEpoch} until the controller has agreed. */
+    private final Map<ReplicaId, Integer> aside = new HashMap<>();
 
     /** The replicas that have stepped aside since the start, also if they are back. */
     private final Set<ReplicaId> everAside = new HashSet<>();
@@ -55,10 +59,11 @@ final class ReplicaDirs {
         return new Assignment(DirectoryIds.LOST, topicId, partition);
     }
 
-    List<Assignment> stepAside(ReplicaId replica) {
+    List<Assignment> stepAside(ReplicaId replica, int partitionEpoch) {
         everAside.add(replica);
-        return aside.add(replica)
-                ? List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition()))
+        Integer before = aside.put(replica, partitionEpoch);
+        return before == null || before != partitionEpoch
+                ? List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch))
                 : List.of();
     }
 
@@ -80,7 +85,9 @@ final class ReplicaDirs {
             return List.of();
         }
         int minInSync = view.settingsOf(view.nameOf(replica.topicId())).minInSyncReplicas();
-        return partition.isr().without(view.nodeId()).size() >= minInSync ? stepAside(replica) : List.of();
+        return partition.isr().without(view.nodeId()).size() >= minInSync
+                ? stepAside(replica, Assignment.ANY_EPOCH)
+                : List.of();
     }
 
     void created(ReplicaId replica) {
@@ -97,7 +104,7 @@ final class ReplicaDirs {
     /** Notes that a log is deleted. The replica may come back to this broker with a new log. */
     void deleted(Uuid topicId, int partition) {
         ReplicaId replica = new ReplicaId(topicId, partition);
-        List.of(failed, aside, everAside, uncreated).forEach(replicas -> replicas.remove(replica));
+        List.of(failed, aside.keySet(), everAside, uncreated).forEach(replicas -> replicas.remove(replica));
     }
 
     /**
@@ -133,7 +140,7 @@ final class ReplicaDirs {
         Uuid recorded = partition.directoryOf(view.nodeId());
         boolean isRecordedAsLost = recorded.equals(DirectoryIds.LOST);
         if (belongsInLost(topic, id)) {
-            return isRecordedAsLost ? List.of() : List.of(new Assignment(DirectoryIds.LOST, topic.id(), id));
+            return keepInLost(new ReplicaId(topic.id(), id), isRecordedAsLost);
         }
         TopicPartition name = new TopicPartition(topic.name(), id);
         Optional<LogDir> dir = dirs.dirOf(name);
@@ -161,6 +168,15 @@ final class ReplicaDirs {
         ReplicaList others = partition.replicas().filter(id -> id != view.nodeId() && !partition.isOnlyTarget(id));
         Uuid recorded = partition.directoryOf(view.nodeId());
         return !others.isEmpty() && (recorded.equals(DirectoryIds.LOST) || isFormer(recorded));
+    }
+
+    private List<Assignment> keepInLost(ReplicaId replica, boolean isRecordedAsLost) {
+        if (isRecordedAsLost) {
+            aside.replace(replica, Assignment.ANY_EPOCH);
+            return List.of();
+        }
+        int partitionEpoch = failed.contains(replica) ? Assignment.ANY_EPOCH : aside.get(replica);
+        return List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch));
     }
 
     private boolean isFormer(Uuid directory) {
@@ -200,7 +216,7 @@ final class ReplicaDirs {
     }
 
     private boolean belongsInLost(TopicImage topic, int id) {
-        return has(failed, topic.id(), id) || has(aside, topic.id(), id);
+        return has(failed, topic.id(), id) || has(aside.keySet(), topic.id(), id);
     }
 
     private static boolean has(Set<ReplicaId> replicas, Uuid topicId, int partition) {

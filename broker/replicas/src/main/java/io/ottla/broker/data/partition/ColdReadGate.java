@@ -116,6 +116,21 @@ public final class ColdReadGate {
         run(partition, read, turn -> then.accept(read, turn));
     }
 
+    /** Reads from the log's first read error on, and takes back what is sound. {@code then} learns if anything was. */
+    public void retry(Partition partition, int maxBytes, BiConsumer<Boolean, ShardTurn> then) {
+        PartitionLog log = partition.log();
+        long fromOffset = log.health().damage().getFirst().fromOffset();
+        scrub(partition, Math.max(fromOffset, log.tier().localStartOffset()), maxBytes, (read, turn) -> {
+            boolean isReadable = isCurrent(partition, log.coldReads(), read)
+                    && read.damage().isEmpty()
+                    && read.nextOffset() > fromOffset;
+            if (isReadable) {
+                log.health().noteReadable(fromOffset, read.nextOffset());
+            }
+            then.accept(isReadable, turn);
+        });
+    }
+
     /** Runs long work on records, such as unpacking, as {@link DiskWork} does. A broker that stops runs it at once. */
     public void runElsewhere(Runnable task, Consumer<Optional<Throwable>> done) {
         if (open) {
@@ -149,7 +164,7 @@ public final class ColdReadGate {
     /** Notes the result of a read, and returns the number of good bytes. */
     private int ended(Partition partition, ColdRead read, ShardTurn turn) {
         int goodBytes = partition.log().coldReads().ended(read);
-        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, turn));
+        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, read.isReadError(), turn));
         return goodBytes;
     }
 

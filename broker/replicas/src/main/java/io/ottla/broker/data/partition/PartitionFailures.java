@@ -106,19 +106,32 @@ public final class PartitionFailures {
 
     /** Notes damage that was found in a file. The partition stays online. */
     public void damaged(Partition partition, Damage damage, ShardTurn turn) {
+        damaged(partition, damage, false, turn);
+    }
+
+    void damaged(Partition partition, Damage damage, boolean isReadError, ShardTurn turn) {
         partition
                 .log()
                 .coldReads()
                 .rangeOf(damage)
                 .ifPresentOrElse(
-                        range -> note(partition, range, damage.description(), turn),
+                        range -> {
+                            if (!isReadError) {
+                                note(partition, range, damage.description(), turn);
+                            } else if (partition.log().health().noteReadError(range)) {
+                                tell(partition, range, damage.description(), turn);
+                            }
+                        },
                         () -> LOG.info("{} is damaged outside its records: {}", partition, damage.description()));
     }
 
     private void note(Partition partition, OffsetRange range, String description, ShardTurn turn) {
-        if (!partition.log().health().noteDamage(range.fromOffset(), range.toOffset())) {
-            return;
+        if (partition.log().health().noteDamage(range.fromOffset(), range.toOffset())) {
+            tell(partition, range, description, turn);
         }
+    }
+
+    private void tell(Partition partition, OffsetRange range, String description, ShardTurn turn) {
         if (damageLines == null) {
             damageLines = new LineLimit(more -> LOG.error("Found damaged records in {} more places", more));
         }

@@ -13,8 +13,8 @@ import io.ottla.storage.Backoff;
  *   LEAVING   ──in LOST, and may be repaired────────────────► CHECKING
  *   LEAVING   ──in LOST, full, and can be spared────────────► WAITING
  *   LEAVING   ──in LOST otherwise───────────────────────────► RETURNING
- *   LEAVING   ──no word from the controller─────────────────► OVERDUE
- *   OVERDUE   ──in LOST─────────────────────────────────────► RETURNING
+ *   LEAVING   ──no word from the controller, or needed now──► OVERDUE
+ *   OVERDUE   ──in LOST, or the report is long outdated─────► RETURNING
  *   WAITING   ──room, needed, or the stay is over───────────► RETURNING
  *   CHECKING  ──leaders have delivered all records──────────► MARKING
  *   MARKING   ──the mark is on disk─────────────────────────► CUTTING
@@ -23,7 +23,9 @@ import io.ottla.storage.Backoff;
  *   RETURNING ──in its folder───────────────────────────────► SERVING
  * </pre>
  *
- * <p>Several replicas may leave at once, each counting on the others. So only metadata that has the replica in
+ * <p>Several replicas may want to leave at once, each counting on the others. The controller takes only the first
+ * report of a partition epoch, and the other replicas decide again. Kafka's controller takes them all.
+ * So only metadata that has the replica in
  * {@code LOST} can allow it to stay. Each report waits until the metadata shows the one before. Otherwise, a broker
  * whose metadata lags could take an earlier absence for this one, and cut a log that is in sync.
  */
@@ -90,6 +92,9 @@ final class Absence {
     /** The leader epoch in which the last absence began. */
     private int attemptEpoch;
 
+    /** The latest partition epoch in which the replica has wanted to leave, during the present absence. */
+    private int offerEpoch;
+
     Absence(long nowMs) {
         sinceMs = nowMs;
         contentMs = nowMs;
@@ -109,6 +114,11 @@ final class Absence {
         return stage == Stage.SERVING && (attempts == 0 || nowMs - sinceMs > LONGEST_PAUSE_MS);
     }
 
+    /** The partition epoch for the report. The caller repeats the report whenever this changes. */
+    int offerEpoch() {
+        return offerEpoch;
+    }
+
     /** Notes that the work of the present stage has ended. */
     void workDone() {
         isWorkDone = true;
@@ -126,6 +136,9 @@ final class Absence {
             contentMs = nowMs;
         }
         led = now.leads();
+        if ((stage == Stage.HOLDING || stage == Stage.LEAVING || stage == Stage.OVERDUE) && wantsToLeave(now)) {
+            offerEpoch = now.partition().partitionEpoch();
+        }
         Stage next = next(now, nowMs);
         if (next == stage) {
             return false;
@@ -153,15 +166,20 @@ final class Absence {
                 if (now.isLost()) {
                     yield onceAside(now);
                 }
-                yield ageMs < ANSWER_PATIENCE_MS ? stage : Stage.OVERDUE;
+                yield ageMs < ANSWER_PATIENCE_MS && !isOutdated(now) ? stage : Stage.OVERDUE;
             }
-            case OVERDUE -> now.isLost() ? Stage.RETURNING : stage;
+            case OVERDUE ->
+                now.isLost() || (isOutdated(now) && ageMs >= PROGRESS_PATIENCE_MS) ? Stage.RETURNING : stage;
             case WAITING -> waitsForRoom(now, ageMs) ? stage : Stage.RETURNING;
             case CHECKING -> proceed(repairs(now, ageMs), Stage.MARKING, Stage.RETURNING);
             case MARKING -> proceed(repairs(now, ageMs), Stage.CUTTING, Stage.RETURNING);
             case CUTTING -> isWorkDone ? Stage.RETURNING : stage;
             case RETURNING -> now.isLost() ? stage : Stage.SERVING;
         };
+    }
+
+    private boolean isOutdated(Situation now) {
+        return now.partition().partitionEpoch() != offerEpoch;
     }
 
     private Stage proceed(boolean mayGoOn, Stage whenDone, Stage otherwise) {

@@ -90,6 +90,12 @@ final class RepairNews {
         }
     }
 
+    void readableAgain(Partition partition, ShardTurn turn) {
+        if (notes.admits(turn)) {
+            LOG.info("{} needs no repair: its disk delivers the records again", partition);
+        }
+    }
+
     void cut(Partition partition, ShardTurn turn) {
         if (notes.admits(turn)) {
             LOG.info(

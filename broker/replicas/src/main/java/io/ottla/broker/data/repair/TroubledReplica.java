@@ -25,6 +25,7 @@ final class TroubledReplica {
     private final SourceCheck check;
     private final DamageSurvey survey;
     private final GapCheck gaps;
+    private final ReadRetry retry;
     private final RepairEnd end;
 
     /** The latest trouble of each kind, which may be over. */
@@ -33,6 +34,7 @@ final class TroubledReplica {
     /** Counts the stages, so that late work of an earlier one is ignored. */
     private int stages;
 
+    private int reportedEpoch;
     private boolean isRepairing;
     private Optional<ReplicaStatus> status = Optional.empty();
 
@@ -43,6 +45,7 @@ final class TroubledReplica {
         this.absence = new Absence(turn.steadyMs());
         this.check = new SourceCheck(partition, tools.reads(), absence);
         this.survey = new DamageSurvey(partition, tools.reads(), turn.steadyMs());
+        this.retry = new ReadRetry(partition, tools);
         this.gaps = new GapCheck(partition, tools, turn);
         this.end = new RepairEnd(partition, tools.table(), tools.news());
         // Damage needs no report, since the log is asked for it each time.
@@ -101,6 +104,7 @@ final class TroubledReplica {
         Stage before = absence.stage();
         if (before == Stage.SERVING) {
             gaps.step();
+            retry.step(turn);
         }
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);
@@ -114,6 +118,8 @@ final class TroubledReplica {
                 // this one asks its successor.
                 check.resume(turn);
             }
+        } else if ((before == Stage.LEAVING || before == Stage.OVERDUE) && reportedEpoch != absence.offerEpoch()) {
+            leave(now);
         } else if (before == Stage.CHECKING && needsCopy()) {
             check.resume(turn);
         } else if (before == Stage.SERVING && now.isInSync() && known.hasLeader()) {
@@ -191,10 +197,11 @@ final class TroubledReplica {
     }
 
     private void leave(Situation now) {
+        reportedEpoch = absence.offerEpoch();
         if (now.room() == Room.CRAWLING && absence.isForRoom()) {
-            tools.service().asideReports().leaveSlowDisk(partition.id());
+            tools.service().asideReports().leaveSlowDisk(partition.id(), reportedEpoch);
         } else {
-            tools.service().asideReports().stepAside(partition.id());
+            tools.service().asideReports().stepAside(partition.id(), reportedEpoch);
         }
     }
 

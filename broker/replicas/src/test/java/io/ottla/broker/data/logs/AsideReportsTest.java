@@ -26,7 +26,7 @@ class AsideReportsTest {
     @BeforeEach
     void stepAside() {
         broker.service.reportMisplaced(reported::addAll);
-        reports.stepAside(replica);
+        reports.stepAside(replica, 0);
         assertThat(takeReports()).endsWith(DirectoryIds.LOST);
         record(DirectoryIds.LOST);
     }

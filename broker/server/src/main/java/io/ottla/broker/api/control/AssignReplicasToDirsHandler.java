@@ -1,6 +1,7 @@
 package io.ottla.broker.api.control;
 
 import io.ottla.broker.api.ControllerAnswer;
+import io.ottla.broker.control.link.AsideEpochField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -53,8 +54,11 @@ public final class AssignReplicasToDirsHandler
         for (AssignReplicasToDirsRequest.DirectoryData directory : request.directories()) {
             for (AssignReplicasToDirsRequest.TopicData topic : directory.topics()) {
                 topic.partitions()
-                        .forEach(partition -> assignments.add(
-                                new Assignment(directory.id(), topic.topicId(), partition.partitionIndex())));
+                        .forEach(partition -> assignments.add(new Assignment(
+                                directory.id(),
+                                topic.topicId(),
+                                partition.partitionIndex(),
+                                AsideEpochField.in(partition.unknownTaggedFields()))));
             }
         }
         controller.submit(
