@@ -9,10 +9,12 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The rules for the leaders and replicas of partitions. A partition counts in its worst finding only. */
@@ -33,7 +35,7 @@ final class ReplicaRules {
                 refusing.add(partition);
             } else if (!partition.behind().isEmpty()) {
                 behind.add(partition);
-            } else if (!partition.adding().isEmpty()) {
+            } else if (!partition.adding().isEmpty() || !partition.removing().isEmpty()) {
                 moving.add(partition);
             }
         });
@@ -47,12 +49,46 @@ final class ReplicaRules {
         if (!behind.isEmpty()) {
             findings.add(outOfSync(state, Kind.UNDER_REPLICATED, behind, "with a replica that is missing or behind"));
         }
+        List<Partition> heldUp = state.partitions()
+                .filter(one -> !damagedTargets(state, one).isEmpty())
+                .toList();
+        if (!heldUp.isEmpty()) {
+            findings.add(heldUp(state, heldUp));
+            moving.removeAll(heldUp);
+        }
         if (!moving.isEmpty()) {
             findings.add(about(Kind.MOVES, moving, "on the move")
-                    .because(named(moving) + "A reassignment copies records to new replicas.")
+                    .because(
+                            named(moving)
+                                    + "A reassignment copies records to new replicas. The old ones stay until the remaining logs are verified and on disk.")
                     .remedy("Wait. For a look at the moves:", "kafka-reassign-partitions", "--list", CONNECTION));
         }
         return findings;
+    }
+
+    /** The brokers that remain after a move, and name the partition as damaged. Each names only its first one. */
+    private static List<Integer> damagedTargets(ClusterState state, Partition partition) {
+        if (partition.removing().isEmpty()) {
+            return List.of();
+        }
+        return partition.afterMove().replicas().stream()
+                .filter(id -> state.broker(id).stream()
+                        .flatMap(broker -> broker.signs().stream())
+                        .filter(sign ->
+                                sign.type() == Sign.Type.REPLICA_DAMAGED || sign.type() == Sign.Type.REPLICA_REPAIRING)
+                        .anyMatch(sign -> sign.partition().equals(Optional.of(partition.name()))))
+                .toList();
+    }
+
+    private static Finding heldUp(ClusterState state, List<Partition> partitions) {
+        return about(Kind.MOVES, partitions, "whose move waits for a repair")
+                .because(named(partitions) + "The replica on broker "
+                        + damagedTargets(state, partitions.getFirst()).getFirst()
+                        + " is damaged, so the move could delete the last good copy.")
+                .remedy(
+                        "Start the partition's other brokers, and make room for a second copy. The repair and the move then end"
+                                + " by themselves. If all replicas are damaged, see " + Kind.REPLICA_DAMAGED.manual()
+                                + ".");
     }
 
     /** Begins a finding whose sentence counts the partitions. */

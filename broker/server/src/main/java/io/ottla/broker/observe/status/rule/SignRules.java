@@ -104,7 +104,7 @@ record SignRules(int brokerId, Sign sign) {
         return of(
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
-                .because(named() + "A segment is corrupt, and its repair needs other replicas.")
+                .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
                 .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy.");
     }
 
