@@ -109,6 +109,8 @@ final class ClusterFaults {
         add(2, () -> cluster.operator().activeController().ifPresent(node -> isolate(List.of(-node.id))));
         if (severity == Severity.DESTRUCTIVE) {
             add(1, this::createAgain);
+            onPartition(1, new MoveFaults(cluster)::moveToDamaged);
+            onPartition(1, new MoveFaults(cluster)::moveAndLosePower);
             add(1, new CarelessRequests(cluster)::sendAny);
         }
         onPartition(2, elections::elect);
