@@ -22,6 +22,7 @@ import io.ottla.broker.observe.health.BudgetMetrics;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
 import io.ottla.broker.observe.health.FirstCatchUp;
+import io.ottla.broker.observe.health.InSyncNews;
 import io.ottla.broker.observe.health.Readiness;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
@@ -400,6 +401,9 @@ public final class NodeStart {
     private Controller asPartOfNode(ControllerSettings own, Controller opened) {
         if (settings.node().isController()) {
             opened.addListener(new ClusterHealth(opened, node.id(), node.metrics()));
+        }
+        if (settings.controller().quorum().isOpen()) {
+            opened.addListener(new InSyncNews(opened, node.id()));
         }
         node.parts().add("The controller", opened::close);
         if (jmx.isPresent()) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * the controller to change the in-sync replicas when a follower catches up or lags. Owned by the shard.
  */
 public final class ReplicatedPartitions {
+    private static final long REFUSAL_LINE_EVERY_MS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartitions.class);
 
     private final PartitionTable table;
@@ -31,6 +33,7 @@ public final class ReplicatedPartitions {
     private InSyncChanges changes;
 
     private boolean looksForLag;
+    private long nextRefusalLineMs = Long.MIN_VALUE;
     /** True once the broker stops: followers get no more records from it. */
     private boolean isOver;
     /** The highest lag of each follower at the last look, in records, by broker id. Any thread may read it. */
@@ -104,6 +107,14 @@ public final class ReplicatedPartitions {
 
     /** Notes a batch with acks=all. Its receiver is told when the batch is written. */
     void staged(Partition partition, Consumer<AppendReply> to, ShardTurn turn) {
+        if (!partition.isInSyncEnough() && turn.steadyMs() >= nextRefusalLineMs) {
+            nextRefusalLineMs = turn.steadyMs() + REFUSAL_LINE_EVERY_MS;
+            LOG.warn(
+                    "{} refuses writes with NOT_ENOUGH_REPLICAS: its ISR is {}, and min.insync.replicas is {}. Other partitions may do so too",
+                    partition,
+                    partition.replication().inSync(),
+                    partition.settings().minInSyncReplicas());
+        }
         if (to instanceof AppendReply.Receiver receiver) {
             note(new Staged(partition, receiver), turn);
         }
@@ -181,6 +192,7 @@ public final class ReplicatedPartitions {
         List<Partition> all = List.copyOf(led);
         looksForLag = !all.isEmpty();
         Map<Integer, Long> found = new HashMap<>();
+        Map<Integer, List<Partition>> dropped = new TreeMap<>();
         for (Partition partition : all) {
             partition
                     .replication()
@@ -188,12 +200,27 @@ public final class ReplicatedPartitions {
             partition
                     .replication()
                     .lag(partition.log().logEndOffset(), turn.steadyMs())
-                    .ifPresent(change -> ask(partition, change, turn));
+                    .ifPresent(change -> {
+                        for (int id : partition
+                                .replication()
+                                .inSync()
+                                .filter(replica -> !change.has(replica))
+                                .toList()) {
+                            dropped.computeIfAbsent(id, any -> new ArrayList<>())
+                                    .add(partition);
+                        }
+                        ask(partition, change, turn);
+                    });
             // The high watermark may have waited for a follower that had nearly caught up. If this follower lags now,
             // the high watermark rises without it.
             table.touch(partition, turn);
         }
         lags = Map.copyOf(found);
+        dropped.forEach((id, partitions) -> LOG.warn(
+                "Shrinking the ISR of {} partitions, such as {}: broker {} has not caught up within replica.lag.time.max.ms",
+                partitions.size(),
+                partitions.getFirst(),
+                id));
         if (looksForLag) {
             lookForLagLater(all.getFirst(), turn);
         }

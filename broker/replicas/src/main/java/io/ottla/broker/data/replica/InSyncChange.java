@@ -17,7 +17,7 @@ public record InSyncChange(int leaderEpoch, int partitionEpoch, List<Member> inS
      */
     public record Member(int brokerId, long brokerEpoch) {}
 
-    boolean has(int brokerId) {
+    public boolean has(int brokerId) {
         for (Member member : inSync) {
             if (member.brokerId() == brokerId) {
                 return true;

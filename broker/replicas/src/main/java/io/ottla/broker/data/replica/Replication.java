@@ -361,4 +361,8 @@ public final class Replication {
         }
         return counted;
     }
+
+    public ReplicaList inSync() {
+        return inSync;
+    }
 }

@@ -29,6 +29,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     private final LongSupplier clockMs;
     private final List<String> errors = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private SimulatedProcess source;
     private boolean expectsFindings;
 
@@ -58,6 +59,13 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         return warnings;
     }
 
+    /** Returns a list that gets the lines of level INFO from now on, each after its node's id and a blank. */
+    List<String> collectNotes() {
+        logger.setLevel(Level.INFO);
+        notes.clear();
+        return notes;
+    }
+
     void trace(String line) {
         if (traces) {
             System.out.println(clockMs.getAsLong() + " " + line);
@@ -69,7 +77,9 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         if (source != null && !source.hasEnded()) {
             IThrowableProxy cause = event.getThrowableProxy();
             trace("  [" + source.id + "] " + event.getLevel() + " " + event.getFormattedMessage());
-            if (event.getLevel() == Level.WARN) {
+            if (event.getLevel() == Level.INFO) {
+                notes.add(source.id + " " + event.getFormattedMessage());
+            } else if (event.getLevel() == Level.WARN) {
                 warnings.add(event.getFormattedMessage());
             } else if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
                 note(event.getFormattedMessage(), cause);
