@@ -54,6 +54,7 @@ final class Accidents {
         CRAWLING_DISKS(1),
         STALLED_SYNCS(1),
         SLOW_SYNCS(1),
+        VANISHED_FOLDERS(1),
         ALL_KILLED(1),
         TAILS_CUT(1),
         POWER_FAILURE(1),
@@ -119,6 +120,7 @@ final class Accidents {
             case CRAWLING_DISKS -> crawl();
             case STALLED_SYNCS -> new SickDisks(cluster).stallEverywhere();
             case SLOW_SYNCS -> new SickDisks(cluster).slowSyncs(victim);
+            case VANISHED_FOLDERS -> new VanishedFolders(cluster).causeAny(victim);
             case ALL_KILLED -> killAll();
             case TAILS_CUT -> cutTails();
             case POWER_FAILURE -> failPower();

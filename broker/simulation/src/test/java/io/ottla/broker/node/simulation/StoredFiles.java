@@ -146,6 +146,25 @@ record StoredFiles(SimulatedDisk disk) {
         });
     }
 
+    /** Leaves an empty folder in the place of {@code dir}, whose files are in {@code volume} then. */
+    void unmount(Path dir, Path volume) {
+        unchecked(() -> {
+            disk.rename(dir, volume);
+            disk.createFolders(dir);
+            return dir;
+        });
+    }
+
+    /** Undoes {@link #unmount}, and so hides all that was written below the mount point. */
+    void mount(Path volume, Path dir) {
+        delete(dir);
+        unchecked(() -> {
+            disk.rename(volume, dir);
+            disk.forceDirectory(dir.getParent());
+            return dir;
+        });
+    }
+
     /** Deletes a file, or a folder with all that is in it. */
     void delete(Path path) {
         in(path).forEach(this::delete);

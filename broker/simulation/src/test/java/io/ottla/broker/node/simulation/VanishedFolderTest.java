@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.dirs.MetaProperties;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -66,10 +65,9 @@ class VanishedFolderTest {
     }
 
     @Test
-    void nothingIsWrittenBelowTheMountPointOfAnUnmountedDisk() throws IOException {
+    void nothingIsWrittenBelowTheMountPointOfAnUnmountedDisk() {
         Path dir = folder.getParent();
-        cluster.host(1).disk().rename(dir, dir.resolveSibling("unmounted"));
-        cluster.host(1).disk().createFolders(dir);
+        partition.files(1).unmount(dir, dir.resolveSibling("unmounted"));
 
         cluster.operator().createTopic("new", 4);
 
