@@ -167,7 +167,8 @@ public final class ThreeNodes implements AutoCloseable {
     /** Kills nodes by SIGKILL, all at once. */
     void kill(int... ids) {
         IntStream.of(ids)
-                .mapToObj(id -> ProcessHandle.of(node(id).pid()).orElseThrow())
+                .mapToObj(id -> ProcessHandle.of(node(id).pid()))
+                .flatMap(Optional::stream)
                 .toList()
                 .forEach(ProcessHandle::destroyForcibly);
         for (int id : ids) {

@@ -68,8 +68,8 @@ class FullOfUpdatesTest {
                     .all()
                     .get();
 
+            nodes.patience().await("more updates", () -> update(nodes, ROOM_BYTES / 10));
             nodes.patience().await("room on all disks", () -> leastRoom(nodes) > ROOM_BYTES);
-            nodes.patience().await("a write", () -> update(nodes, VALUE_BYTES));
             nodes.awaitInSync();
             assertThat(status.text()).contains("disk-full", TOPIC, LAG);
             assertThat(nodes.numbers().read().missing()).isZero();

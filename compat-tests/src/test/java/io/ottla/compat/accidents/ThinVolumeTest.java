@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +35,7 @@ class ThinVolumeTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "1048576"})
     void aRestartWithoutARemountLosesNoRecord(String journalBytes) throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofSeconds(90))) {
+        try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofMinutes(1))) {
             found(nodes, journalBytes, false);
             for (int id : ALL) {
                 nodes.disk(id).fillStore();
@@ -54,7 +55,7 @@ class ThinVolumeTest {
 
     @Test
     void theJournalKeepsItsRecordsIfAnotherProgramTakesTheError() throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofSeconds(90))) {
+        try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofMinutes(1))) {
             found(nodes, "1048576", true);
             for (int i = 0; i < 20; i++) {
                 // The journal's files get all their blocks.
@@ -65,7 +66,8 @@ class ThinVolumeTest {
             }
             write(nodes);
             for (int id : ALL) {
-                nodes.terminal().run("sync " + nodes.disk(id).folder() + "/data/numbers-*/*.log");
+                String sync = "sync " + nodes.disk(id).folder() + "/data/numbers-*/*.log";
+                assertThat(nodes.terminal().run(sync).errors()).contains("numbers-");
                 nodes.disk(id).makeRoomInStore();
             }
             writeUntilRefused(nodes);
@@ -106,8 +108,11 @@ class ThinVolumeTest {
 
     private static boolean write(ThreeNodes nodes) throws InterruptedException {
         try (Producer<Long, byte[]> producer = nodes.numbers()
-                .producer(Map.of("request.timeout.ms", 3_000, "delivery.timeout.ms", 4_000, "max.block.ms", 500))) {
+                .producer(Map.of("request.timeout.ms", 4_000, "delivery.timeout.ms", 6_000, "max.block.ms", 6_000))) {
+            producer.partitionsFor(Numbers.TOPIC);
             return nodes.numbers().send(producer, 12);
+        } catch (KafkaException noNodeAnswers) {
+            return false;
         }
     }
 

@@ -76,7 +76,9 @@ public final class SmallDisk implements AutoCloseable {
                 && run("mkfs.ext4", "-q", "-b", "4096", "-E", "lazy_itable_init=0,lazy_journal_init=0", image)
                 && run("fallocate", "-l", Long.toString(sizeBytes), image)
                 && disk.mount();
-        if (disk.isThin && !isMounted) {
+        if (isMounted) {
+            run("fstrim", disk.folder.toString());
+        } else if (disk.isThin) {
             run("umount", store.toString());
         }
         return disk.keptIf(isMounted);
@@ -84,8 +86,8 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Fills the store of a thin volume. Writes still succeed, but their writeback to new blocks fails. */
     public void fillStore() throws IOException {
-        if (!run("sync", "-f", folder.toString()) || !run("fstrim", folder.toString())) {
-            throw new IOException("cannot trim " + folder);
+        if (!run("sync", "-f", folder.toString())) {
+            throw new IOException("cannot sync " + folder);
         }
         fill(image.resolveSibling("filler"));
     }
