@@ -21,8 +21,15 @@ public record SavedLog(long copy, long startOffset, long endOffset, long bytes, 
      * @param leaderEpoch the last epoch in which the leader was found to have that batch
      * @param freshMs the last time at which the copy had all records, or else the time of its beginning
      * @param hasCaughtUp false until the copy has had all records once
+     * @param mayLackTombstones true once the copy has passed a gap too late
      */
-    public record Tail(long nextOffset, int lastCrc, int leaderEpoch, long freshMs, boolean hasCaughtUp) {}
+    public record Tail(
+            long nextOffset,
+            int lastCrc,
+            int leaderEpoch,
+            long freshMs,
+            boolean hasCaughtUp,
+            boolean mayLackTombstones) {}
 
     public record OpenTransaction(long producerId, short producerEpoch, long firstOffset) {
         private JsonObject toJson() {
@@ -49,6 +56,7 @@ public record SavedLog(long copy, long startOffset, long endOffset, long bytes, 
                 .put("leaderEpoch", tail.leaderEpoch())
                 .put("freshMs", tail.freshMs())
                 .put("caughtUp", tail.hasCaughtUp())
+                .put("slow", tail.mayLackTombstones())
                 .put("open", open, OpenTransaction::toJson);
     }
 
@@ -58,7 +66,8 @@ public record SavedLog(long copy, long startOffset, long endOffset, long bytes, 
                 json.integer("lastCrc"),
                 json.integer("leaderEpoch"),
                 json.number("freshMs"),
-                json.get("caughtUp", Boolean.class));
+                json.get("caughtUp", Boolean.class),
+                json.has("slow") && json.get("slow", Boolean.class));
         return new SavedLog(
                 json.number("copy"),
                 json.number("start"),

@@ -22,6 +22,7 @@ final class Copy {
     private int leaderEpoch = PartitionReads.ANY_EPOCH;
     private long freshMs;
     private boolean hasCaughtUp;
+    private boolean mayLackTombstones;
 
     Copy(long number, long startOffset) {
         this.number = number;
@@ -38,10 +39,11 @@ final class Copy {
         leaderEpoch = saved.tail().leaderEpoch();
         freshMs = saved.tail().freshMs();
         hasCaughtUp = saved.tail().hasCaughtUp();
+        mayLackTombstones = saved.tail().mayLackTombstones();
     }
 
     SavedLog toSaved(long endOffset) {
-        var tail = new SavedLog.Tail(nextOffset, lastCrc, leaderEpoch, freshMs, hasCaughtUp);
+        var tail = new SavedLog.Tail(nextOffset, lastCrc, leaderEpoch, freshMs, hasCaughtUp, mayLackTombstones);
         return new SavedLog(number, startOffset, endOffset, bytes, tail, List.copyOf(open.values()));
     }
 
@@ -109,6 +111,14 @@ final class Copy {
     boolean isStale(long deleteRetentionMs, long nowMs) {
         // Half of the time leaves room for clocks that differ.
         return !isEmpty() && (freshMs == 0 || Math.abs(nowMs - freshMs) >= deleteRetentionMs / 2);
+    }
+
+    void notePassedLateGap() {
+        mayLackTombstones = true;
+    }
+
+    boolean mayLackTombstones() {
+        return mayLackTombstones;
     }
 
     Collection<OpenTransaction> openTransactions() {

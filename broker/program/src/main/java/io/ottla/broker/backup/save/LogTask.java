@@ -193,6 +193,9 @@ final class LogTask {
         } else {
             copy.caughtUpWith(markMs);
             step = Step.DONE;
+            if (copy.mayLackTombstones()) {
+                tally.remark(Remark.SLOW, name);
+            }
         }
     }
 
@@ -275,7 +278,7 @@ final class LogTask {
             return true;
         }
         if (restarts >= RESTARTS_FOR_AGE_MAX) {
-            tally.remark(Remark.SLOW, name);
+            copy.notePassedLateGap();
             return true;
         }
         beginAnew(Remark.COMPACTED);

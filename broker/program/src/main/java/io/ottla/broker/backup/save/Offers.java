@@ -20,10 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /** Asks the questions that a backup can do without, since a cluster may be too old or may forbid them. */
 record Offers(BrokerCalls brokers, ApiVersionsResponse versions) {
+    private static final String TRANSACTIONS = "__transaction_state";
+
     static Offers of(BrokerCalls brokers) throws IOException {
         return new Offers(brokers, Nodes.versions(brokers));
     }
@@ -56,22 +59,51 @@ record Offers(BrokerCalls brokers, ApiVersionsResponse versions) {
 
     /** The producers that are known to have asked for no commit yet. */
     Set<Long> undecidedProducers() throws IOException {
-        return Set.copyOf(askAll(ApiKey.LIST_TRANSACTIONS, id -> calls -> Transactions.undecidedProducers(calls, id)));
+        return Set.copyOf(askAll(
+                informedBrokers(),
+                ApiKey.LIST_TRANSACTIONS,
+                id -> calls -> Transactions.undecidedProducers(calls, id)));
+    }
+
+    /** The brokers that know the latest coordinators. A deposed one lists transactions that its successor has committed. */
+    private List<Integer> informedBrokers() throws IOException {
+        // Epochs only grow, so the latest metadata has the highest sum.
+        TreeMap<Long, List<Integer>> byEpochs = new TreeMap<>();
+        for (int id : brokerIds()) {
+            try {
+                long epochs = Topics.all(brokers.preferring(id)).topics().stream()
+                        .filter(topic -> topic.name().equals(TRANSACTIONS))
+                        .flatMap(topic -> topic.partitions().stream())
+                        .mapToLong(partition -> partition.leaderEpoch())
+                        .sum();
+                byEpochs.computeIfAbsent(epochs, first -> new ArrayList<>()).add(id);
+            } catch (IOException silent) {
+                // The run waits for the markers of its transactions instead.
+            }
+        }
+        return byEpochs.isEmpty() ? List.of() : byEpochs.lastEntry().getValue();
+    }
+
+    private List<Integer> brokerIds() throws IOException {
+        return Topics.none(brokers).brokers().stream()
+                .map(broker -> broker.nodeId())
+                .toList();
     }
 
     /** The size of each partition's largest replica, where it is known. */
     Map<TopicPartition, Long> sizesOf(List<TopicPartition> partitions) throws IOException {
         return partitions.isEmpty()
                 ? Map.of()
-                : Nodes.sizes(askAll(ApiKey.DESCRIBE_LOG_DIRS, id -> calls -> Nodes.folders(calls, id, partitions)));
+                : Nodes.sizes(askAll(
+                        brokerIds(), ApiKey.DESCRIBE_LOG_DIRS, id -> calls -> Nodes.folders(calls, id, partitions)));
     }
 
-    private <T> List<T> askAll(ApiKey api, IntFunction<BrokerCalls.Question<Reply<List<T>>>> question)
-            throws IOException {
+    private <T> List<T> askAll(
+            List<Integer> ids, ApiKey api, IntFunction<BrokerCalls.Question<Reply<List<T>>>> question) {
         List<T> all = new ArrayList<>();
-        for (var broker : Topics.none(brokers).brokers()) {
+        for (int id : ids) {
             try {
-                ask(api, 0, question.apply(broker.nodeId())).ifPresent(all::addAll);
+                ask(api, 0, question.apply(id)).ifPresent(all::addAll);
             } catch (IOException silent) {
                 // Each answer only saves time or space.
             }

@@ -59,7 +59,7 @@ final class Passes {
         if (isOvertaken) {
             job.say("The cluster deletes records while they are copied, so a restored group may miss some.");
         }
-        draft.tally.tell(job);
+        draft.tally.tell(job::say);
         Map<String, List<String>> failed = new TreeMap<>();
         for (LogTask task : draft.tasks(each -> each.step() == LogTask.Step.FAILED)) {
             failed.computeIfAbsent(task.fault(), first -> new ArrayList<>()).add(task.name.toString());

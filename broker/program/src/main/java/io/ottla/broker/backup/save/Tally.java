@@ -1,6 +1,5 @@
 package io.ottla.broker.backup.save;
 
-import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.TopicPartition;
@@ -8,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Numbers the copies of a run, and collects what its partitions have to tell. */
 final class Tally {
@@ -49,10 +49,10 @@ final class Tally {
         return missedOffsets;
     }
 
-    void tell(Job job) {
+    void tell(Consumer<String> out) {
         remarks.forEach((remark, names) -> {
             String count = remark == Remark.MISSED ? " (" + Words.some(missedOffsets, "offset") + ")" : "";
-            job.say(remark.text + count + ": " + Names.shown(names) + ".");
+            out.accept(remark.text + count + ": " + Names.shown(names) + ".");
         });
     }
 }

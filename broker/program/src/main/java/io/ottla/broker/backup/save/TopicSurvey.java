@@ -6,6 +6,7 @@ import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.mirror.keep.CopiedSettings;
+import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Parts;
@@ -21,7 +22,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -32,6 +35,10 @@ import java.util.function.Predicate;
 final class TopicSurvey {
     /** An answer has all keys of each topic, which takes much heap. */
     private static final int TOPICS_OF_REQUEST_MAX = 200;
+
+    /** The values by which a restored topic keeps all its records. */
+    private static final Map<String, String> KEEP_ALL =
+            Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "");
 
     private final BrokerCalls brokers;
     private final Job job;
@@ -44,6 +51,8 @@ final class TopicSurvey {
 
     private final Map<String, List<TopicFacts>> answers = new HashMap<>();
     private final Map<String, TopicFacts> found = new TreeMap<>();
+
+    private final Set<String> unconfirmed = new TreeSet<>();
 
     /** @param forbidden learns each topic whose settings the user may not read */
     TopicSurvey(BrokerCalls brokers, Job job, Point base, Consumer<String> forbidden) {
@@ -77,7 +86,12 @@ final class TopicSurvey {
         }
         for (String name : open.keySet()) {
             TopicFacts told = answers.get(name).getFirst();
-            found.put(name, metadata.brokers().size() == 1 && told.replicas() == 1 ? told : withFormerDefaults(told));
+            found.put(name, metadata.brokers().size() == 1 && told.replicas() == 1 ? told : withSafeDefaults(told));
+        }
+        if (!unconfirmed.isEmpty()) {
+            job.say(
+                    "No second broker confirms the defaults for retention and compaction, so a restore turns them off for "
+                            + Names.shown(unconfirmed) + ".");
         }
         return List.copyOf(found.values());
     }
@@ -131,9 +145,28 @@ final class TopicSurvey {
         earlier.add(told);
     }
 
-    private TopicFacts withFormerDefaults(TopicFacts told) {
+    /** The keys of {@link #KEEP_ALL} whose defaults may remove records, and on which no two brokers agree. */
+    private List<String> doubtfulKeys(TopicFacts told) {
+        return told.defaults().entrySet().stream()
+                .filter(each -> KEEP_ALL.containsKey(each.getKey())
+                        && !Set.of("-1", "", "delete").contains(each.getValue()))
+                .filter(each -> answers.get(told.name()).stream()
+                        .skip(1)
+                        .noneMatch(other -> other.defaults().entrySet().contains(each)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private TopicFacts withSafeDefaults(TopicFacts told) {
         Map<String, String> defaults = new TreeMap<>(told.defaults());
-        former.getOrDefault(told.name(), told).defaults().forEach(defaults::replace);
+        if (former.containsKey(told.name())) {
+            former.get(told.name()).defaults().forEach(defaults::replace);
+        } else {
+            for (String key : doubtfulKeys(told)) {
+                defaults.put(key, KEEP_ALL.get(key));
+                unconfirmed.add(told.name());
+            }
+        }
         return new TopicFacts(
                 told.name(), told.id(), told.partitions(), told.replicas(), told.settings(), maps.share(defaults));
     }

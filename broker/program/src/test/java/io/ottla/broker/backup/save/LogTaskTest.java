@@ -12,6 +12,7 @@ import io.ottla.wire.batch.TransactionMarker;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ class LogTaskTest {
     private static final long HALF_DAY_MS = 43_200_000;
     private static final long PRODUCER = 7;
 
-    private final Tally tally = new Tally(0);
+    private Tally tally = new Tally(0);
     private String policy = "delete";
     private Set<Long> undecided = Set.of();
     private long nowMs = 1;
@@ -110,6 +111,26 @@ class LogTaskTest {
 
         assertThat(answer(nextOffset + 1, batch(0, "a"), batch(nextOffset, "b")))
                 .isEqualTo(step);
+    }
+
+    @Test
+    void eachLaterRunWarnsOfACopyThatMayLackATombstone() {
+        policy = "compact";
+        beginRun(0, 3);
+        while (!task.isOver()) {
+            task.located(0);
+            task.marked(3, nowMs, undecided);
+            answer(3, batch(0, "a"));
+            nowMs += HALF_DAY_MS;
+            answer(3, batch(2, "b"));
+        }
+        tally = new Tally(tally.nextCopy());
+        List<String> lines = new ArrayList<>();
+
+        beginRun(0, 3);
+
+        tally.tell(lines::add);
+        assertThat(lines).singleElement().asString().contains("Deleted keys may return", "t-0");
     }
 
     @Test
