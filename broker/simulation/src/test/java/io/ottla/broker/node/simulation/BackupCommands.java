@@ -17,7 +17,10 @@ import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Runs {@code ottla backup} against a simulated cluster and its bucket, one command at a time. */
 final class BackupCommands implements AutoCloseable {
@@ -27,10 +30,29 @@ final class BackupCommands implements AutoCloseable {
     private static final String PREFIX = "backups/";
 
     private final SimulatedCluster cluster;
-    private final List<String> lines = new ArrayList<>();
+
+    /** By the time at which the command began. */
+    private final NavigableMap<Long, Course> courses = new TreeMap<>();
+
     private SimulatedCommand running;
     private boolean hasSucceeded;
-    private long lastBlindMs;
+
+    /** The events of one command. */
+    static final class Course {
+        private final List<String> lines = new ArrayList<>();
+        private boolean wasBlind;
+
+        /** True if the command could not ask some broker. */
+        boolean wasBlind() {
+            return wasBlind;
+        }
+
+        boolean warnedOf(String warning, PartitionId id) {
+            return lines.stream()
+                    .anyMatch(line ->
+                            line.contains(warning) && line.contains(id.name().toString()));
+        }
+    }
 
     private interface Work {
         void run(BrokerCalls brokers, BackupStore store) throws IOException, InterruptedException;
@@ -51,6 +73,7 @@ final class BackupCommands implements AutoCloseable {
     private void begin(Work work) {
         kill();
         hasSucceeded = false;
+        courses.put(cluster.network().nowMs(), new Course());
         running = new SimulatedCommand(cluster, (command, out) -> {
             Job job = new Job(command, cluster.random(), LIMITS, Runnable::run, this::note);
             try {
@@ -77,28 +100,34 @@ final class BackupCommands implements AutoCloseable {
             }
             if (answer instanceof MetadataResponse metadata
                     && metadata.brokers().size() < cluster.brokers().size()) {
-                lastBlindMs = command.nowMs();
+                latest().wasBlind = true;
             }
             return answer;
         } catch (IOException silent) {
-            lastBlindMs = command.nowMs();
+            latest().wasBlind = true;
             throw silent;
         }
     }
 
     private void note(String line) {
         cluster.log().trace("backup: " + line);
-        lines.add(line);
+        latest().lines.add(line);
     }
 
-    /** True if a command could not ask some broker at this time or later. */
-    boolean wasBlindSince(long timeMs) {
-        return lastBlindMs >= timeMs;
+    private Course latest() {
+        return courses.lastEntry().getValue();
+    }
+
+    /** The command that has written a point. */
+    Course courseOf(Point point) {
+        return courses.floorEntry(point.outline().timeMs()).getValue();
     }
 
     /** The output of all commands so far. */
     String output() {
-        return String.join("\n", lines);
+        return courses.values().stream()
+                .flatMap(course -> course.lines.stream())
+                .collect(Collectors.joining("\n"));
     }
 
     boolean isIdle() {

@@ -36,9 +36,11 @@ final class BackupModel {
     /**
      * The committed ends at the beginning of a run.
      *
-     * @param outdated the partitions that a deposed leader still claimed then
+     * @param leaderEpochs those that the controller had committed then
+     * @param hasDeposedCoordinator true if a deposed leader still claimed the transactions' states then
      */
-    private record Promise(Map<PartitionId, Long> ends, List<PartitionId> outdated) {}
+    private record Promise(
+            Map<PartitionId, Long> ends, Map<PartitionId, Integer> leaderEpochs, boolean hasDeposedCoordinator) {}
 
     BackupModel(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -75,17 +77,17 @@ final class BackupModel {
     void promise() {
         Map<PartitionId, Long> ends = new HashMap<>();
         logs.forEach((id, log) -> ends.put(id, endOf(log)));
-        promises.put(
-                cluster.network().nowMs(),
-                new Promise(
-                        ends,
-                        cluster.metadata().partitions().stream()
-                                .filter(cluster.metadata()::hasOutdatedLeader)
-                                .toList()));
+        List<PartitionId> all = cluster.metadata().partitions();
+        Map<PartitionId, Integer> epochs = new HashMap<>();
+        all.forEach(id -> epochs.put(id, cluster.metadata().of(id).leaderEpoch()));
+        boolean isDeposed = all.stream()
+                .anyMatch(id -> id.topic().equals("__transaction_state")
+                        && cluster.metadata().hasOutdatedLeader(id));
+        promises.put(cluster.network().nowMs(), new Promise(ends, epochs, isDeposed));
     }
 
     /** Checks the restored log of a partition in a point that has its topic in full. */
-    void check(Point point, SavedTopic topic, Partition restored, BackupCommands commands) {
+    void check(Point point, SavedTopic topic, Partition restored, BackupCommands.Course course) {
         var id = new PartitionId(
                 topic.name(), topic.facts().id(), restored.name().partition());
         SavedLog saved = topic.logs().get(id.partition());
@@ -97,10 +99,7 @@ final class BackupModel {
                 .as("the end of %s", what)
                 .isEqualTo(saved.endOffset() + saved.open().size());
         if (topic.facts().hasCleanupPolicy("compact")) {
-            assertThat(valuesOf(copied)).as("the keys of %s", what).containsAllEntriesOf(valuesOf(wanted));
-            if (!commands.output().contains("Deleted keys may return")) {
-                assertThat(valuesOf(copied)).as("the keys of %s", what).isEqualTo(valuesOf(wanted));
-            }
+            checkKeys(id, valuesOf(copied), wanted, course);
         } else {
             // Retention goes on in the restored topic.
             long start = id.topic().equals(KeyedWriter.TOPIC)
@@ -108,30 +107,67 @@ final class BackupModel {
                     : 0;
             assertThat(crcsOf(copied, 0)).as("the batches of %s", what).isEqualTo(crcsOf(wanted, start));
         }
-        var promise = promises.floorEntry(point.outline().timeMs());
-        List<PartitionId> outdated = promise.getValue().outdated();
-        if (!outdated.contains(id) || !commands.wasBlindSince(promise.getKey())) {
-            assertThat(saved.endOffset())
-                    .as("the end of %s", what)
-                    .isGreaterThanOrEqualTo(promise.getValue().ends().get(id));
+        Promise promise = promises.floorEntry(point.outline().timeMs()).getValue();
+        boolean isOfDeposedLeader = course.wasBlind()
+                && saved.tail().leaderEpoch() < promise.leaderEpochs().get(id);
+        if (saved.endOffset() < promise.ends().get(id)) {
+            excuse(
+                    isOfDeposedLeader,
+                    Excuse.BACKUP_OF_DEPOSED_LEADER,
+                    what + " ends at " + saved.endOffset() + ", before "
+                            + promise.ends().get(id));
         }
         if (id.topic().equals(LEDGER)) {
-            checkTransactions(id, all, outdated.isEmpty() ? committedBy(promise.getValue()) : Set.of());
+            boolean mayEndEarly = isOfDeposedLeader || (course.wasBlind() && promise.hasDeposedCoordinator());
+            for (long offset : lackedCommits(id, all, committedBy(promise))) {
+                excuse(
+                        mayEndEarly && !committedIn(wanted).contains(offset),
+                        Excuse.BACKUP_OF_DEPOSED_LEADER,
+                        what + " lacks the commit of the batch at " + offset);
+            }
         }
     }
 
-    /** No transaction stays open, none commits that has not committed at the source, and the owed ones are whole. */
-    private void checkTransactions(PartitionId id, NavigableMap<Long, RecordBatch> restored, Set<String> owed) {
+    private void excuse(boolean applies, Excuse excuse, String what) {
+        if (!applies) {
+            throw new AssertionError(what);
+        }
+        cluster.excuses().use(excuse, what);
+    }
+
+    /** Each key has its latest value. A deleted one may have a former value only if the point's own run has warned of that. */
+    private void checkKeys(
+            PartitionId id,
+            Map<String, Long> restored,
+            NavigableMap<Long, RecordBatch> log,
+            BackupCommands.Course course) {
+        Map<String, Long> wanted = valuesOf(log);
+        assertThat(restored).as("the restored keys of %s", id).containsAllEntriesOf(wanted);
+        restored.forEach((key, offset) -> {
+            if (!wanted.containsKey(key)) {
+                excuse(
+                        course.warnedOf("Deleted keys may return", id)
+                                && KeyedWriter.keyOf(log.get(offset)).equals(key),
+                        Excuse.SLOW_BACKUP,
+                        "the deleted key '" + key + "' of " + id + " is restored at offset " + offset);
+            }
+        });
+    }
+
+    /**
+     * Checks that no transaction stays open, and that none commits that has not committed at the source. Returns the
+     * offsets of the owed batches that a consumer does not get.
+     */
+    private List<Long> lackedCommits(PartitionId id, NavigableMap<Long, RecordBatch> restored, Set<String> owed) {
         Map<Long, ByteBuffer> bytes = new TreeMap<>();
         restored.forEach((offset, batch) -> bytes.put(offset, batch.bytes()));
-        List<Long> wanted = logs.get(id).values().stream()
+        List<Long> committed = TransactionHistory.committed(bytes);
+        assertThat(committed).as("the committed batches of %s", id).isSubsetOf(committedIn(logs.get(id)));
+        return logs.get(id).values().stream()
                 .filter(batch -> !batch.isControl() && owed.contains(transactionOf(batch)))
                 .map(RecordBatch::baseOffset)
+                .filter(offset -> !committed.contains(offset))
                 .toList();
-        assertThat(TransactionHistory.committed(bytes))
-                .as("the committed batches of %s", id)
-                .containsAll(wanted)
-                .isSubsetOf(committedIn(logs.get(id)));
     }
 
     /** The transactions that had a commit marker in any partition. */

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * point, and restores each other point under new names. Storms strike the cluster and the bucket, and kill the commands.
  */
 class BackupSimulationTest {
+    private static final int FIRST_STEPS = 60;
     private static final int SAVING_STEPS = 130;
     private static final int RESTORING_STEPS = 50;
     private static final int PAUSE_STEPS = 50;
@@ -36,11 +37,16 @@ class BackupSimulationTest {
     @Test
     @Seeded(60)
     void eachPointRestoresToTheCommittedLogs(Seeds seeds) {
-        long points = seeds.sum(seed -> {
-            try (Run run = new Run(new SplittableRandom(seed))) {
-                return run.run();
-            }
-        });
+        long points;
+        try (ExcuseTally tally = new ExcuseTally()) {
+            points = seeds.sum(seed -> {
+                try (Run run = new Run(new SplittableRandom(seed))) {
+                    int restored = run.run();
+                    tally.add(run.cluster.excuses());
+                    return restored;
+                }
+            });
+        }
         if (seeds.areMany()) {
             assertThat(points).as("restored points").isGreaterThan(seeds.count() * 2L);
         }
@@ -64,6 +70,7 @@ class BackupSimulationTest {
             traits.remove(ClusterPlan.Trait.KAFKA_PEER);
             cluster = new SimulatedCluster(
                     new ClusterPlan(Pace.HURRIED, ClusterPlan.VOTERS, drawn.minInSync(), traits), random);
+            cluster.excuses().allow(Excuse.BACKUP_OF_DEPOSED_LEADER, Excuse.SLOW_BACKUP);
             model = new BackupModel(cluster);
             commands = new BackupCommands(cluster);
             producer = new LivingProducer(cluster);
@@ -73,7 +80,12 @@ class BackupSimulationTest {
         /** Returns the number of restored points. */
         int run() {
             cluster.found();
+            if (random.nextInt(4) == 0) {
+                // The first point has no earlier one from which it could take the defaults.
+                WrongDefaults.fault(cluster).run();
+            }
             cluster.run(50);
+            until("the group has an offset", cluster.clients().progress(OffsetCommitter.class));
             save();
             List<Point> points = commands.points();
             Point chosen = cluster.anyOf(points.stream()
@@ -102,8 +114,11 @@ class BackupSimulationTest {
                 commands.create(new Backup.Order(any -> true, false, Long.MAX_VALUE, keepWithinMs, Optional.empty()));
             };
 
-            // Without a point, a run would have to believe the wrong defaults of the only broker that it reaches.
+            beginStorm(FIRST_STEPS);
+            int stepsAtFirstRun = 1 + random.nextInt(FIRST_STEPS);
+            until("the first run is due", () -> stormSteps <= stepsAtFirstRun);
             untilSuccess("the first point is saved", create, create);
+            heal();
             beginStorm(SAVING_STEPS);
             until("the storm is over", () -> {
                 if (commands.isIdle() && random.nextInt(commands.hasSucceeded() ? PAUSE_STEPS : 2) == 0) {
@@ -159,7 +174,7 @@ class BackupSimulationTest {
                             .as("the replicas of %s", id)
                             .isEqualTo(topic.facts().replicas());
                     until(id + " has a leader", () -> readyLeader(id).isPresent());
-                    model.check(point, topic, readyLeader(id).orElseThrow(), commands);
+                    model.check(point, topic, readyLeader(id).orElseThrow(), commands.courseOf(point));
                 }
             }
         }

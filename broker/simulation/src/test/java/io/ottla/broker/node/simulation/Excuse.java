@@ -22,6 +22,12 @@ enum Excuse {
     /** A leader has a hole in records that were never committed, but the other replicas cannot prove that. */
     UNPROVEN_HOLE,
 
+    /** A backup could not ask all brokers, and has believed a deposed leader. */
+    BACKUP_OF_DEPOSED_LEADER,
+
+    /** A backup was too slow for a tombstone, and has warned of that. */
+    SLOW_BACKUP,
+
     /** No replica has the records in a hole, so the operator must give them up. */
     OPERATOR_GIVES_UP;
 
