@@ -1,6 +1,7 @@
 package io.ottla.controller.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.ControllerSettings;
@@ -61,6 +62,10 @@ final class DurabilityTest {
         ControlRecords records = new ControlRecords(log.nextOffset(), 2, harness.nowMs);
         log.stage(records.leaderChange(1, List.of(1), List.of(1)).build(), 2, harness.nowMs);
         log.write();
+        if (repetition.getCurrentRepetition() % 2 == 0) {
+            harness.disk.writeback().failSyncs(Harness.FOLDER);
+            assertThatThrownBy(log::sync).hasMessageContaining("fsync has failed");
+        }
 
         harness.disk = harness.disk.afterKill();
         assertThat(openLog(harness).nextOffset()).isEqualTo(log.nextOffset());

@@ -32,6 +32,14 @@ class FailedSyncSimulationTest {
         seeds.forEach(seed -> {
             RandomGenerator random = new SplittableRandom(seed);
             try (SimulatedCluster cluster = found(random, random.nextBoolean())) {
+                if (random.nextBoolean()) {
+                    // No roll forces a segment before the journal does.
+                    cluster.metadata()
+                            .partitions()
+                            .forEach(id ->
+                                    cluster.operator().configure(id.topic(), "internal.segment.bytes", "1000000"));
+                    write(cluster);
+                }
                 FailedSyncs faults = new FailedSyncs(cluster);
                 for (int left = random.nextInt(1, 3); left > 0; left--) {
                     FailedSyncs.Kind kind = faults.anyKind();
@@ -40,7 +48,9 @@ class FailedSyncSimulationTest {
                             random.nextBoolean() ? cluster.hosts() : List.of(cluster.anyOf(cluster.hosts()));
                     hosts.forEach(host -> faults.strike(host, kind, folder));
                     cluster.run(random.nextInt(300));
-                    hosts.forEach(SimulatedHost::kill);
+                    if (kind == FailedSyncs.Kind.LASTING || random.nextBoolean()) {
+                        hosts.forEach(SimulatedHost::kill);
+                    }
                     write(cluster);
                 }
                 losePower(cluster);
