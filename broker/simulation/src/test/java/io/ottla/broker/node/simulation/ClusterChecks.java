@@ -148,6 +148,12 @@ final class ClusterChecks {
         before.forEach((copies, places) -> copies.afterFault(host, harm, places));
     }
 
+    /** True if the run spares the host a power failure, since its start would then cut off a last copy behind damage. */
+    boolean keepsPower(SimulatedHost host) {
+        return cluster.excuses().sparesLastCopies()
+                && committed.values().stream().anyMatch(records -> records.copies.hasLastBehindDamage(host));
+    }
+
     /** The segments that the run spares in a power failure. A batch that must be on the disk already gets no such help. */
     List<Path> sparedSegments(SimulatedHost host) {
         return committed.values().stream()

@@ -53,8 +53,10 @@ final class DiskFaults {
                                 host, List.of(records), segments.getFirst().getParent()));
             case 4 -> inAnyLog(host, (records, segments) -> deleteSegment(host, records, cluster.anyOf(segments)));
             case 5 -> {
-                host.losePower();
-                cutTail(host);
+                if (!cluster.checks().keepsPower(host)) {
+                    host.losePower();
+                    cutTail(host);
+                }
             }
             default -> flipBit(host);
         }

@@ -157,7 +157,11 @@ final class SimulatedHost {
 
     /** Ends the process without a word to its peers. The disk keeps what was forced, and a random part of the rest. */
     void losePower() {
-        losePower(Harm.POWER_FAILURE, files -> {});
+        if (cluster.checks().keepsPower(this)) {
+            kill();
+        } else {
+            losePower(Harm.POWER_FAILURE, files -> {});
+        }
     }
 
     /** @param damage changes the files before the journals are applied */

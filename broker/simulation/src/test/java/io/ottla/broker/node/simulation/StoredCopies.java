@@ -70,6 +70,11 @@ final class StoredCopies {
         return alone.stream().map(history::at).toList();
     }
 
+    boolean hasLastBehindDamage(SimulatedHost host) {
+        long holeOffset = holeOffset(host, placesOn(host));
+        return holeOffset < records.end() && onlyOn(host).stream().anyMatch(batch -> batch.baseOffset() > holeOffset);
+    }
+
     /** Notes what a fault has done to the host's log, which had the batches {@code before}. */
     void afterFault(SimulatedHost host, Harm harm, Set<OffsetAndEpoch> before) {
         Set<OffsetAndEpoch> after = placesOn(host);
@@ -78,7 +83,7 @@ final class StoredCopies {
                 .mapToLong(OffsetAndEpoch::offset)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        long holeOffset = records.isSpoiled(host) ? firstHole(before) : Long.MAX_VALUE;
+        long holeOffset = holeOffset(host, before);
         accepted.shake(host, before);
         for (OffsetAndEpoch place : before) {
             if (place.offset() >= Math.min(holeOffset, takenOffset)) {
@@ -113,10 +118,11 @@ final class StoredCopies {
                         || (records.isSpoiled(host) && accepted.isHarmed(host, tombstone)));
     }
 
-    /** In a cleaned log, each gap may be a hole. */
-    private long firstHole(Set<OffsetAndEpoch> stored) {
+    /** The first offset that damage may have taken from a log. In a cleaned log, each gap may be such a hole. */
+    private long holeOffset(SimulatedHost host, Set<OffsetAndEpoch> stored) {
         return history.line().all().keySet().stream()
-                .filter(offset -> !stored.contains(AcceptedLosses.placeOf(history.at(offset))))
+                .filter(offset ->
+                        records.isSpoiled(host) && !stored.contains(AcceptedLosses.placeOf(history.at(offset))))
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
     }
@@ -140,7 +146,7 @@ final class StoredCopies {
     /** Checks the files after brokers have changed them. A start may cut off the unflushed batches behind a hole. */
     void check() {
         excuseMissing(
-                batch -> files.replicas().stream().anyMatch(host -> accepted.isAtRisk(host, batch)),
+                batch -> files.replicas().stream().anyMatch(host -> mayCutAtStart(host, batch)),
                 "a broker has removed a committed batch from the last log");
         for (KnownBatches batches : salvageable) {
             long missing = batches.firstMissingIn(files.kept());
@@ -148,6 +154,13 @@ final class StoredCopies {
                 throw records.failure("the last copy of a committed batch was removed", missing);
             }
         }
+    }
+
+    /** A start must keep the batches behind damage in a file of cut records. */
+    private boolean mayCutAtStart(SimulatedHost host, RecordBatch batch) {
+        return accepted.isAtRisk(host, batch)
+                && (!records.isSpoiled(host)
+                        || history.line().foundIn(files.kept()).contains(batch.baseOffset()));
     }
 
     private void excuseMissing(Predicate<RecordBatch> isFaultsDoing, String otherwise) {
