@@ -59,6 +59,7 @@ final class Accidents {
         TAILS_CUT(1),
         POWER_FAILURE(1),
         ONE_DAMAGED(3),
+        COMPACTED_DAMAGED(3),
         ALL_DOWN_AND_DAMAGED(4),
         ONE_NEVER_RETURNS(1),
         ONE_SURVIVOR(1),
@@ -124,7 +125,8 @@ final class Accidents {
             case ALL_KILLED -> killAll();
             case TAILS_CUT -> cutTails();
             case POWER_FAILURE -> failPower();
-            case ONE_DAMAGED -> damageOne();
+            case ONE_DAMAGED -> damageOne(disks::strike);
+            case COMPACTED_DAMAGED -> damageCompacted();
             case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
             case ONE_NEVER_RETURNS -> loseOne();
             case ONE_SURVIVOR -> loseTwo();
@@ -245,7 +247,7 @@ final class Accidents {
             hosts.forEach(SimulatedHost::start);
             cluster.run(random.nextInt(3_000));
             cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, host.id));
-            cluster.checks().all().forEach(cluster.clients()::readAgain);
+            cluster.checks().withKeyed().forEach(cluster.clients()::readAgain);
             write();
         }
         hosts.forEach(SimulatedHost::heal);
@@ -264,11 +266,11 @@ final class Accidents {
     }
 
     /** The node then leads, if it may, and dies in the middle of its repair. Consumers must get all records. */
-    private int damageOne() {
+    private int damageOne(Consumer<SimulatedHost> damage) {
         end(victim);
         cluster.runUntil(
                 "the node has stopped", AFTER_LOSS_MS, () -> victim.process().isEmpty());
-        disks.strike(victim);
+        damage.accept(victim);
         victim.start();
         if (random.nextBoolean()) {
             cluster.metadata().whenNextAside(() -> crashSoon(victim));
@@ -276,7 +278,7 @@ final class Accidents {
         cluster.run(2_000);
         cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, victim.id));
         cluster.step();
-        for (CommittedRecords records : cluster.checks().all()) {
+        for (CommittedRecords records : cluster.checks().withKeyed()) {
             long end = records.end();
             cluster.clients().readAgain(records);
             cluster.runUntil(
@@ -285,6 +287,19 @@ final class Accidents {
                     () -> cluster.clients().hasReadTo(records.id, end));
         }
         return AFTER_LOSS_MS;
+    }
+
+    /** Damages the oldest value of a log that has gaps already. */
+    private int damageCompacted() {
+        if (!cluster.plan().has(ClusterPlan.Trait.SHORT_TOPIC)) {
+            cluster.createKeyed();
+        }
+        ScriptedPartition partition = new ScriptedPartition(cluster);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        cluster.run(random.nextInt(2_000, 6_000));
+        CommittedRecords records = cluster.checks().of(partition.id()).orElseThrow();
+        return damageOne(
+                host -> disks.damageBatch(host, records, records.history.due().first()));
     }
 
     private int damageWhileAllAreDown() {

@@ -55,6 +55,7 @@ final class ClusterChecks {
     void followKeys(PartitionId id) {
         if (cluster.plan().nodes() > 1) {
             committed.put(id, new CommittedRecords(id, cluster));
+            cluster.clients().readAgain(committed.get(id));
             changed(id, cluster.metadata().of(id));
         }
     }

@@ -123,9 +123,7 @@ final class ClusterClients {
     /** Replaces the partition's consumer by one that reads from the beginning. */
     void readAgain(CommittedRecords records) {
         forget(records.id);
-        if (!records.history.isCleaned()) {
-            readers.put(records.id, new SimulatedReader(cluster, records.id, records));
-        }
+        readers.put(records.id, new SimulatedReader(cluster, records.id, records));
     }
 
     /**

@@ -26,7 +26,7 @@ record Healing(SimulatedCluster cluster) {
         cluster.clients().stopWriting();
         until("all logs are equal and fully read", forAll(this::isFinished));
         cluster.clients().check(cluster.checks().all());
-        cluster.checks().all().forEach(cluster.clients()::readAgain);
+        cluster.checks().withKeyed().forEach(cluster.clients()::readAgain);
         until(
                 "all damage is repaired",
                 Runbook.REPAIR_PATIENCE_MS,

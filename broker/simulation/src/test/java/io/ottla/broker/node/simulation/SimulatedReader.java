@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -79,6 +80,12 @@ final class SimulatedReader extends SimulatedClient {
     }
 
     private void answered(PartitionData data) {
+        if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code() && committed.history.isCleaned()) {
+            // Retention has overtaken the reader.
+            offset =
+                    Optional.ofNullable(committed.history.due().ceiling(offset)).orElse(committed.end());
+            return;
+        }
         if (data.errorCode() != ErrorCode.NONE.code()) {
             failed(ErrorCode.forCode(data.errorCode()));
             return;
@@ -105,7 +112,8 @@ final class SimulatedReader extends SimulatedClient {
                 consumed.add(batch.baseOffset());
             }
             offset = batch.nextOffset();
-            lastEpoch = batch.partitionLeaderEpoch();
+            // A copy of a compacted log knows only the epochs that still have batches.
+            lastEpoch = committed.history.isCleaned() ? -1 : batch.partitionLeaderEpoch();
         }
     }
 }
