@@ -58,7 +58,7 @@ final class Absence {
     /** Replicas with the same trouble leave this far apart, so that each usually knows of those before it. */
     private static final long STAGGER_MS = 500;
 
-    /** A damaged replica that gets the lead back keeps it this long. It may have what the last leader could not read. */
+    /** A damaged replica that gets the lead back keeps it at least this long. It may have what the last leader could not read. */
     private static final long TENURE_MS = 3_000;
 
     private static final Backoff PAUSES = new Backoff(1_000, LONGEST_PAUSE_MS);
@@ -218,7 +218,9 @@ final class Absence {
         if (!now.leads()) {
             return (2 + now.rank()) * STAGGER_MS;
         }
-        return pauseMs(now) == 0 ? STAGGER_MS : TENURE_MS;
+        // A leader that leaves while its predecessor is still aside is needed at once, and gets no repair. That could
+        // repeat in each round, so the tenure grows beyond the predecessor's patience.
+        return pauseMs(now) == 0 ? STAGGER_MS : Math.max(TENURE_MS, pauseMs(now) / 4);
     }
 
     /** The time between two absences. A full replica has none, since producers would wait through it. */

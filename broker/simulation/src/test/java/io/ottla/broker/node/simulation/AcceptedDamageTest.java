@@ -65,6 +65,30 @@ class AcceptedDamageTest {
         });
     }
 
+    /** The other two can be repaired only while the best replica leads, and while both are not aside at once. */
+    @Test
+    @Seeded(6)
+    void twoReplicasThatLostASegmentCopyItsRestFromTheThird(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                int best = 1 + (int) (seed % ALL.size());
+                partition.fill(BATCHES);
+                partition.cluster.hosts().forEach(SimulatedHost::kill);
+                partition.flip(best, 1, 1);
+                ALL.stream().filter(node -> node != best).forEach(node -> partition.lose(node, 1));
+                partition.cluster.hosts().forEach(SimulatedHost::start);
+                ALL.forEach(partition::start);
+                // The pauses between the attempts reach their maximum.
+                partition.cluster.network().advance(300_000);
+                long beganMs = partition.nowMs();
+
+                giveUp(partition, List.of(4L));
+
+                assertThat(partition.nowMs() - beganMs).isLessThan(Runbook.REPAIR_PATIENCE_MS);
+            }
+        });
+    }
+
     /** The lost segment has one committed batch, and two that no follower has copied. */
     @Test
     @Seeded(3)
