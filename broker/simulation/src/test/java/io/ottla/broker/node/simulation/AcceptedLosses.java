@@ -24,10 +24,13 @@ final class AcceptedLosses {
     /** The nodes whose logs an election may leave out. */
     private final Set<SimulatedHost> unheard = new HashSet<>();
 
+    /** The nodes whose replica a move has removed. The remaining ones must have flushed as much. */
+    private final Set<Integer> removed = new TreeSet<>();
+
     private int askedEpoch;
 
-    /** Some replica has flushed the committed batches before this offset. */
-    private long flushedOffset;
+    /** By node, the end of the committed batches that it has flushed, and that no damage has taken since. */
+    private final Map<Integer, Long> flushedOffsets = new TreeMap<>();
 
     AcceptedLosses(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -45,14 +48,14 @@ final class AcceptedLosses {
 
     /** Notes that a leader has begun to act, and goes on from this end of the history. */
     void led(int epoch, long endOffset) {
-        flushedOffset = Math.min(flushedOffset, endOffset);
+        flushedOffsets.replaceAll((node, offset) -> Math.min(offset, endOffset));
         if (epoch > askedEpoch) {
             unheard.clear();
         }
     }
 
-    void flushed(long offset) {
-        flushedOffset = Math.max(flushedOffset, offset);
+    void flushed(SimulatedHost host, long offset) {
+        flushedOffsets.merge(host.id, offset, Math::max);
     }
 
     /** Notes the batches of a log before a fault. Earlier harm to them is over if the node has run since. */
@@ -64,6 +67,15 @@ final class AcceptedLosses {
 
     void harm(SimulatedHost host, OffsetAndEpoch batch, Harm harm) {
         harmedOn(host.id).merge(batch, harm, (earlier, later) -> earlier == Harm.DAMAGE ? earlier : later);
+        if (harm == Harm.DAMAGE) {
+            // The copy that replaced a removed replica may be the damaged one.
+            flushedOffsets.replaceAll((node, offset) ->
+                    (node == host.id || removed.contains(node)) ? Math.min(offset, batch.offset()) : offset);
+        }
+    }
+
+    void removed(int node) {
+        removed.add(node);
     }
 
     boolean isShaken(SimulatedHost host) {
@@ -92,7 +104,8 @@ final class AcceptedLosses {
         if (harmed.values().stream().anyMatch(ofNode -> ofNode.get(placeOf(batch)) == Harm.DAMAGE)) {
             return Optional.of(Excuse.LAST_COPY_DAMAGED);
         }
-        boolean wasFlushed = cluster.plan().has(ClusterPlan.Trait.FLUSHES) || batch.baseOffset() < flushedOffset;
+        boolean wasFlushed = cluster.plan().has(ClusterPlan.Trait.FLUSHES)
+                || flushedOffsets.values().stream().anyMatch(offset -> batch.baseOffset() < offset);
         return wasFlushed ? Optional.empty() : Optional.of(Excuse.NEVER_FLUSHED);
     }
 

@@ -109,7 +109,7 @@ final class CommittedRecords {
         if (firstEpoch == 0 || seemsInSync(node, partition)) {
             followRetention(partition);
             read(node, partition);
-            accepted.flushed(Math.min(partition.log().recoveryPoint(), partition.highWatermark()));
+            accepted.flushed(node.host, Math.min(partition.log().recoveryPoint(), partition.highWatermark()));
         }
         hasHadHoles |= led.containsKey(node) && !history.lost().isEmpty();
     }
@@ -259,6 +259,7 @@ final class CommittedRecords {
     /** Notes the partition's replicas. */
     void assigned(PartitionRegistration now) {
         if (!now.replicas().toList().containsAll(replicaIds)) {
+            replicaIds.stream().filter(node -> !now.replicas().contains(node)).forEach(accepted::removed);
             copies.afterMove();
         }
         replicaIds = now.replicas().toList();

@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +20,10 @@ final class RepairedDir {
             for (Path other : dirs) {
                 for (String name : disk.list(other)) {
                     Path old = repaired.resolve(name);
-                    if (!other.equals(repaired) && isLog(disk, old) && isLog(disk, other.resolve(name))) {
+                    if (!other.equals(repaired)
+                            && PartitionFolder.parse(name).isPresent()
+                            && isLog(disk, old)
+                            && isLog(disk, other.resolve(name))) {
                         for (String file : disk.list(old)) {
                             disk.delete(old.resolve(file));
                         }

@@ -80,8 +80,9 @@ final class SimulatedReader extends SimulatedClient {
     }
 
     private void answered(PartitionData data) {
-        if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code() && committed.history.isCleaned()) {
-            // Retention has overtaken the reader.
+        if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()
+                && (committed.history.isCleaned() || committed.history.lost().contains(offset))) {
+            // Retention has overtaken the reader, or all replicas have lost their oldest segment.
             offset =
                     Optional.ofNullable(committed.history.due().ceiling(offset)).orElse(committed.end());
             return;
