@@ -43,6 +43,7 @@ public record DroppedPages(long fromOffset, boolean hasSyncFailed) {
         List<String> names = disk.list(request.folder());
         long firstOffset = names.stream()
                 .flatMap(name -> SegmentFileName.parse(name).stream())
+                .filter(file -> file.stage() == SegmentFileName.Stage.LIVE)
                 .filter(file -> file.kind() == SegmentFileName.Kind.LOG && file.baseOffset() <= fromOffset)
                 .mapToLong(SegmentFileName::baseOffset)
                 .max()

@@ -47,7 +47,8 @@ class FailedSyncSimulationTest {
                     List<SimulatedHost> hosts =
                             random.nextBoolean() ? cluster.hosts() : List.of(cluster.anyOf(cluster.hosts()));
                     hosts.forEach(host -> faults.strike(host, kind, folder));
-                    cluster.run(random.nextInt(300));
+                    // The longer time lets the journal overwrite its entries.
+                    cluster.run(random.nextInt(kind == FailedSyncs.Kind.UNTOLD ? 3_000 : 300));
                     if (kind == FailedSyncs.Kind.LASTING || random.nextBoolean()) {
                         hosts.forEach(SimulatedHost::kill);
                     }
