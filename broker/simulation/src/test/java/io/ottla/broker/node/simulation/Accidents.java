@@ -67,6 +67,7 @@ final class Accidents {
         WRONG_DEFAULT(1),
         VOTER_ROLLED_BACK(2),
         UNCOMMITTED_DAMAGED(2),
+        POWER_FAILURE_AFTER_MOVE(3),
         SHARED(6),
         ONE_BATCH_DAMAGED_EVERYWHERE(2),
         SERIES(4);
@@ -134,6 +135,7 @@ final class Accidents {
             case WRONG_DEFAULT -> mistype();
             case VOTER_ROLLED_BACK -> new LoneHolders(cluster, disks, hosts).rollBackVoter();
             case UNCOMMITTED_DAMAGED -> new LoneHolders(cluster, disks, hosts).damageUncommitted();
+            case POWER_FAILURE_AFTER_MOVE -> new LoneHolders(cluster, disks, hosts).losePowerAfterMove();
             case SHARED -> new SharedAccidents(cluster, disks).causeAny();
             case ONE_BATCH_DAMAGED_EVERYWHERE -> new SharedAccidents(cluster, disks).damageOneBatch();
             case SERIES -> series();

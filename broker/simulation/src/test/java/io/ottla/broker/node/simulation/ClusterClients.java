@@ -209,6 +209,10 @@ final class ClusterClients {
         writing = false;
     }
 
+    void resumeWriting() {
+        writing = true;
+    }
+
     boolean hasReadTo(PartitionId partition, long end) {
         return !readers.containsKey(partition) || readers.get(partition).position() >= end;
     }

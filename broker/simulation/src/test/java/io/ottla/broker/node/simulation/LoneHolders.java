@@ -27,6 +27,32 @@ record LoneHolders(SimulatedCluster cluster, DiskFaults disks, List<SimulatedHos
         return WRITES_MS;
     }
 
+    /** An idle partition shrinks to one replica, which then loses power. The move must have flushed all its records. */
+    int losePowerAfterMove() {
+        CommittedRecords records = cluster.checks().all().getFirst();
+        SimulatedHost last = hosts.stream()
+                .filter(host -> !cluster.plan().passesForKafka(host.id))
+                .findFirst()
+                .orElseThrow();
+        cluster.clients().stopWriting();
+        cluster.run(cluster.plan().pace().requestTimeoutMs);
+        long endOffset = records.end();
+        moveTo(records.id, List.of(last.id));
+        records.accepted.flushed(last, endOffset);
+        last.losePower();
+        last.start();
+        moveTo(records.id, cluster.brokers());
+        cluster.clients().resumeWriting();
+        return WRITES_MS;
+    }
+
+    private void moveTo(PartitionId id, List<Integer> replicas) {
+        cluster.runUntil(id + " has moved to " + replicas, WRITES_MS, () -> {
+            cluster.operator().reassign(id, replicas);
+            return cluster.metadata().of(id).replicas().toList().equals(replicas);
+        });
+    }
+
     /** A leader appends batches that no follower copies, and returns with damage in the first of them. */
     int damageUncommitted() {
         CommittedRecords records = cluster.checks().all().getFirst();
