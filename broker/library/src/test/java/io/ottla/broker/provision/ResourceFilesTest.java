@@ -158,7 +158,7 @@ class ResourceFilesTest {
                 List.of(
                         secret("hush").replace("kind:", "sops: {version: 3}, kind:") + user("b", SCRAM),
                         "encrypted by SOPS"),
-                List.of(user("b").replace("kind:", "sops: {version: 3}, kind:"), "has no field sops"),
+                List.of(user("b").replace("kind:", "sops: {version: 3}, kind:"), "encrypted by SOPS"),
                 List.of(secret("*hush "), "in quotes"),
                 List.of(secret("!hush "), "in quotes"),
                 List.of(secret("!hush!x "), "not YAML"),
@@ -169,6 +169,12 @@ class ResourceFilesTest {
                         "--- [&a [" + "x,".repeat(200) + "], &b [" + "*a ,".repeat(200) + "], " + "*b ,".repeat(200)
                                 + "]",
                         "too many values"));
+    }
+
+    @Test
+    void aSecretWhoseKindIsEncryptedTooIsNotTakenForMissing() {
+        assertThatThrownBy(() -> read(user("b", SCRAM) + "--- {kind: 'ENC[AES256_GCM,data:x]', sops: {version: 3}}"))
+                .hasMessageContaining("encrypted by SOPS");
     }
 
     @ParameterizedTest(name = "{index}")

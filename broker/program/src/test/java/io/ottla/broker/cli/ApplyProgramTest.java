@@ -303,7 +303,8 @@ class ApplyProgramTest {
     @Test
     void aMoveToACertificateNamesWhatTheFormerLoginKeeps() {
         String moved = user("shop", "authentication: {type: tls}", mayWrite("name: orders"));
-        String kept = "the user shop still has a password for SCRAM-SHA-512, ACLs, quotas";
+        String kept = "the user shop still has a password for SCRAM-SHA-512, ACLs, quotas;"
+                + " remove that with 'ottla configs' and 'ottla kafka-acls'";
         admin.applyWith(0, SHOP);
 
         assertThat(admin.applyWith(0, moved)).contains(kept);

@@ -26,6 +26,7 @@ enum Kind {
                         .isEmpty()) {
             return Optional.empty();
         }
+        StandIns.refuseEncrypted(resource);
         Kind kind = given.oneOf(all, Kind::word);
         resource.only("apiVersion", "kind", "metadata", "spec", "status");
         resource.get("apiVersion").oneOf(kind.apiVersions, version -> version);

@@ -41,6 +41,8 @@ final class ResourceReader {
         List<Declared.Topic> topics = new ArrayList<>();
         List<Declared.User> users = new ArrayList<>();
         List<Declared.Group> groups = new ArrayList<>();
+        // A Secret whose kind is encrypted too would otherwise count as missing.
+        resources.stream().filter(each -> kindOf(each).startsWith("ENC[")).forEach(StandIns::refuseEncrypted);
         for (Field resource : resources) {
             Optional<Kind> kind = Kind.of(resource);
             if (kind.isEmpty()) {

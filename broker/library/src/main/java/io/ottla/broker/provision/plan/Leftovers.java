@@ -39,7 +39,7 @@ public final class Leftovers {
                                                 user.place(),
                                                 "the login is " + user.name() + ", but the user " + former.name()
                                                         + " still has " + parts
-                                                        + "; remove that with 'ottla configs' and 'ottla acls', or declare both users")));
+                                                        + "; remove that with 'ottla configs' and 'ottla kafka-acls', or declare both users")));
             }
         }
         return problems;
