@@ -256,6 +256,11 @@ public final class FoundFolders implements AutoCloseable {
                 .toList();
     }
 
+    /** True if the folder is usable, and belongs to no cluster yet. */
+    boolean isUnformatted(Path path) {
+        return folders.containsKey(path) && folders.get(path).isEmpty();
+    }
+
     // Reading the content of the folders.
 
     /**

@@ -9,6 +9,7 @@ import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.FoundFolders;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OpenRequest;
+import io.ottla.storage.dirs.UsedFolders;
 import io.ottla.storage.disk.Disk;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -48,6 +49,11 @@ final class DataFolderOpening {
                 folder -> MetadataCheck.directoryIds(disk, folder, nodeId),
                 settings.storage().reserve());
         try (FoundFolders found = FoundFolders.find(disk, request)) {
+            UsedFolders used = new UsedFolders(disk, request);
+            // A cluster id in the settings stands for 'ottla format', as in Kafka's container images.
+            if (settings.node().newClusterId().isEmpty()) {
+                used.refuseEmptied(found);
+            }
             if (settings.tier().isEmpty()) {
                 refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
             }
@@ -57,7 +63,9 @@ final class DataFolderOpening {
                     new MetadataCheck.Traces(found.cleanStopEpochs(), found::topicIds),
                     others(settings, disk),
                     settings.controller().log().acceptedEndOffset());
-            return found.open();
+            LogDirs dirs = found.open();
+            used.note(dirs);
+            return dirs;
         }
     }
 
