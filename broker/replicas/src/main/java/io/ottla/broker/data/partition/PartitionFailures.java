@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,7 @@ public final class PartitionFailures {
     private final PartitionTable table;
     private final PartitionKnowledge knowledge;
     private final Set<Path> unclosedDirs = new HashSet<>();
-    private final Map<TopicPartition, String> offlineAlone = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Cause> offlineAlone = new ConcurrentHashMap<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
     private BiConsumer<Partition, ShardTurn> remoteListener = (partition, turn) -> {};
@@ -46,6 +46,8 @@ public final class PartitionFailures {
 
     /** Null until damage is found. */
     private LineLimit damageLines;
+
+    private record Cause(Path logDir, String reason) {}
 
     PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
         this.table = table;
@@ -254,7 +256,9 @@ public final class PartitionFailures {
 
     /** The partitions that have gone offline in a working data folder, with the reasons. Safe from any thread. */
     public Map<TopicPartition, String> offlineAlone() {
-        return Collections.unmodifiableMap(offlineAlone);
+        return offlineAlone.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().reason()));
     }
 
     /** Called when a replica has left this broker. */
@@ -269,7 +273,9 @@ public final class PartitionFailures {
      */
     private void takeOfflineAlone(Partition partition, Throwable failure, ShardTurn turn) {
         takeOffline(partition, turn);
-        offlineAlone.put(partition.name(), String.valueOf(failure.getMessage()));
+        offlineAlone.put(
+                partition.name(),
+                new Cause(partition.log().folder().getParent(), String.valueOf(failure.getMessage())));
         if (!(failure instanceof BrokenInvariantException)) {
             knowledge.logFailed(partition.topicId(), partition.name().partition());
         }
@@ -290,6 +296,7 @@ public final class PartitionFailures {
 
     /** Takes all partitions of a failed data folder offline until the broker restarts. */
     void takeOffline(Path logDir, ShardTurn turn) {
+        offlineAlone.values().removeIf(cause -> cause.logDir().equals(logDir));
         for (Partition partition : table.allOnline()) {
             if (partition.log().folder().getParent().equals(logDir)) {
                 takeOffline(partition, turn);

@@ -77,6 +77,19 @@ class VanishedFolderTest {
     }
 
     @Test
+    void anOfflineFolderIsNotAlsoReportedForEachOfItsLogs() {
+        String file = partition.segments(1).getLast().toString();
+        partition.files(1).delete(folder);
+        awaitHandover();
+
+        partition.files(1).unmount(folder.getParent(), folder.getParent().resolveSibling("unmounted"));
+        cluster.run(NOTICE_MS);
+
+        assertThat(partition.node(1).conditions(Set.of(KeyedWriter.TOPIC), true))
+                .noneMatch(text -> text.contains(file));
+    }
+
+    @Test
     void aFolderThatHasOnlyLostItsMetaPropertiesStaysInUse() {
         PartitionRegistration before = partition.state();
 

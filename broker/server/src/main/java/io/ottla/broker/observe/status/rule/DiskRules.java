@@ -29,8 +29,8 @@ record DiskRules(Broker broker) {
 
     private static final String MAKE_ROOM =
             "Enlarge the volume, delete topics, or lower their retention.ms or retention.bytes."
-                    + " Compacted topics ignore both. They are compacted when the disk is full, so lower their"
-                    + " min.compaction.lag.ms if they have one.";
+                    + " Compacted topics ignore both. A full disk compacts them, if min.compaction.lag.ms allows it"
+                    + " and the latest values of a segment fit into the free space.";
 
     static List<Finding> apply(ClusterState state) {
         return state.brokers().stream()
@@ -106,7 +106,8 @@ record DiskRules(Broker broker) {
             long percent = (long) (100.0 * folder.logBytes() / folder.totalBytes());
             return finding.because("Other files fill the volume: the logs of this folder take " + percent + " % of it."
                             + effect)
-                    .remedy("Remove other files from the volume, or enlarge it. Leave the folder's own files alone.");
+                    .remedy("Remove other files from the volume, or enlarge it. Leave the folder's own files alone."
+                            + " Those of a topic that was just deleted go after a minute.");
         }
         String largest = folder.largestTopic().isEmpty() ? "" : " The largest topic is " + folder.largestTopic() + ".";
         return finding.because((folder.logBytes() < 0 ? "Topics or other files" : "Topics") + " fill the volume."

@@ -96,8 +96,8 @@ record SignRules(int brokerId, Sign sign) {
     private Finding offline() {
         return of(Kind.REPLICA_OFFLINE, some(sign.amount(), "offline replica") + " on " + broker())
                 .because(named() + said(sign.detail()))
-                .remedy(
-                        "Put back any files that were moved, and restart the broker. It copies missing records from the other replicas.");
+                .remedy("Put back any files that were moved or unmounted, and restart the broker. It copies missing"
+                        + " records from the other replicas. A partition without another replica loses them.");
     }
 
     private Finding damaged() {
@@ -105,7 +105,8 @@ record SignRules(int brokerId, Sign sign) {
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
                 .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
-                .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy.");
+                .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy."
+                        + " If the topic has too few replicas for that, lower that setting until the repair is done.");
     }
 
     private Finding stale() {
