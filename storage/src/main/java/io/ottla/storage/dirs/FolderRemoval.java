@@ -6,6 +6,7 @@ import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,7 +74,7 @@ final class FolderRemoval {
 
     /**
      * Renames a log's folder to {@code deletedName}, and returns its deletion, to be run at {@code dueMs}. If the disk
-     * is too full for the new name, deletes the folder at once and returns empty.
+     * is too full for the new name, deletes the folder at once and returns empty. Also empty if the folder is gone.
      */
     Optional<PendingDeletions.Deletion> delete(LogDir dir, Path folder, String deletedName, long dueMs) {
         Path renamed = dir.path().resolve(deletedName);
@@ -83,6 +84,9 @@ final class FolderRemoval {
             return Optional.of(deletionOf(dir, renamed, dueMs));
         } catch (DiskFullException full) {
             deletionOf(dir, folder, deletedName, dueMs).run(disk);
+            return Optional.empty();
+        } catch (NoSuchFileException removedByHand) {
+            dir.checkPresent();
             return Optional.empty();
         } catch (IOException refused) {
             throw StorageFailure.of(dir.path(), "renaming " + folder + " to " + deletedName, refused);

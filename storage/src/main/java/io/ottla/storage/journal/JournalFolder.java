@@ -31,6 +31,15 @@ public record JournalFolder(Disk disk, Path logDir) {
         return disk.exists(logDir.resolve(NAME)) || hasBarrier();
     }
 
+    boolean hasFiles() throws IOException {
+        for (Path file : files()) {
+            if (!disk.exists(file)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     boolean hasBarrier() throws IOException {
         return disk.stat(logDir.resolve(BARRIER)).kind() == Disk.Kind.FOLDER;
     }

@@ -13,12 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes blocks to the two files of a journal in turn. A round fills one file from its start. The files grow ahead of the
  * blocks and are used again, so most fsyncs change none of the file system's metadata. For one thread at a time.
  */
 final class JournalWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
     private static final int SHARE_OF_VOLUME = 64;
     private static final long ROUND_BYTES_MIN = 32L << 20;
     /** A round ends with an fsync of each segment. So it lasts longer if there are more of them. */
@@ -42,6 +45,7 @@ final class JournalWriter {
     private long fileBytes;
     private long round;
     private long position;
+    private boolean isAbandoned;
 
     JournalWriter(JournalFolder folder, long bytesMax, SpaceReserve reserve, Consumer<UnforcedSegments> onRoundEnded) {
         this.folder = folder;
@@ -90,6 +94,10 @@ final class JournalWriter {
 
     private boolean writeBlock() throws IOException {
         try {
+            if (isAbandoned || !folder.hasFiles()) {
+                abandon();
+                return false;
+            }
             while (!makeRoom()) {
                 if (position == 0) {
                     return false;
@@ -102,6 +110,17 @@ final class JournalWriter {
         } catch (ShortageException passing) {
             return false;
         }
+    }
+
+    /** A removed file still takes writes, but no start would find them. So the segments are forced from now on. */
+    private void abandon() throws IOException {
+        if (!isAbandoned) {
+            LOG.warn(
+                    "The journal in {} was removed. Each log gets its own fsyncs until the next start",
+                    folder.logDir());
+        }
+        isAbandoned = true;
+        forceSegments();
     }
 
     /** Returns false if this round has no room for the block. */

@@ -6,6 +6,7 @@ import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.disk.ShortageException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -38,9 +39,10 @@ public class StorageFailure extends RuntimeException {
         return concernsLogDir(getCause());
     }
 
-    /** Like {@link #concernsLogDir()}, for files that the caller deletes. The bytes that a failed fsync has dropped are then no loss. */
+    /** Like {@link #concernsLogDir()}, for files that the caller deletes. A missing one, or bytes that a failed fsync has dropped, are then no loss. */
     public boolean outlastsItsFiles() {
-        return concernsLogDir(getCause() instanceof FailedSyncException sync ? sync.getCause() : getCause());
+        return !(getCause() instanceof NoSuchFileException)
+                && concernsLogDir(getCause() instanceof FailedSyncException sync ? sync.getCause() : getCause());
     }
 
     private static boolean concernsLogDir(Throwable cause) {

@@ -206,4 +206,21 @@ class JournalTest {
 
         assertThat(JournalMark.in(bed.logs.folder, bed.logs.names())).hasSize(stay ? 1 : 0);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 15})
+    void theSegmentsAreForcedOnceTheJournalWasRemoved(int laterWrites) throws IOException {
+        for (int seed = 0; seed < 5; seed++) {
+            JournalTestBed bed = new JournalTestBed(seed);
+            bed.write("a", "b");
+            for (Path file : bed.folder.files()) {
+                bed.logs.disk.delete(file);
+            }
+            bed.logs.disk.forceDirectory(bed.folder.files().getFirst().getParent());
+
+            bed.write(Arrays.copyOf(MANY, laterWrites));
+
+            assertThat(bed.readAfterPowerFailure()).isEqualTo(bed.acknowledged);
+        }
+    }
 }

@@ -54,6 +54,23 @@ class MakingRoomTest {
         }
     }
 
+    @Test
+    void oldRecordsInTheActiveSegmentExpireOnlyOnceTheFollowersStandStill() {
+        LogTestBed backfill =
+                LogTestBed.simulated(1).with("retention.ms", 1_000).open();
+        backfill.log.health().watch(() -> {});
+        long laterMs = backfill.nowMs + 60_000;
+        for (int round = 0; round < 3; round++) {
+            backfill.log.updateHighWatermark(backfill.append("old"));
+            backfill.log.retention().apply(laterMs);
+            assertThat(backfill.log.logStartOffset()).isZero();
+        }
+
+        backfill.log.retention().apply(laterMs);
+
+        assertThat(backfill.log.logStartOffset()).isEqualTo(2);
+    }
+
     private void fillDuring(String work, int point) {
         writeSegment(3, 1);
         writeSegment(3, 1);

@@ -111,7 +111,12 @@ public final class LogRetention {
             return due;
         }
         int count = due > 0 ? confirmed(due, retention, nowMs) : 0;
-        if (count < log.segments.count() && isExpiredButUncommitted(count, retention, nowMs)) {
+        // A busy log always has an uncommitted end. If its records have old timestamps, consumers are still reading
+        // them.
+        boolean standsStill = log.noteRetentionRound();
+        if (count < log.segments.count()
+                && (standsStill || log.space.isShort(nowMs))
+                && isExpiredButUncommitted(count, retention, nowMs)) {
             truncation.startAt(log.highWatermark());
         }
         return count;

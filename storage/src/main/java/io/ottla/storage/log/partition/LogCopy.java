@@ -18,6 +18,7 @@ import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -171,7 +172,28 @@ public final class LogCopy {
             copy.producers().restore(known, copy.logEndOffset());
             copy.roll(nowMs);
         }
+        long writtenBytes = sizeBytes();
         copy.closing().close();
+        requireStored(writtenBytes);
+    }
+
+    /** A copy may take hours, and a recovery would take a segment that was removed meanwhile for a gap. */
+    private void requireStored(long writtenBytes) {
+        try {
+            long storedBytes = 0;
+            for (String name : environment.disk().list(folder())) {
+                if (name.endsWith(".log")) {
+                    storedBytes +=
+                            environment.disk().stat(folder().resolve(name)).sizeBytes();
+                }
+            }
+            if (storedBytes < writtenBytes) {
+                throw new NoSuchFileException("a segment of " + folder());
+            }
+        } catch (IOException refused) {
+            throw StorageFailure.of(
+                    folder().toAbsolutePath().getParent(), "checking the copy of " + copy.partition(), refused);
+        }
     }
 
     /** Closes the copy without finishing it. */

@@ -112,8 +112,14 @@ public final class PartitionLog {
     }
 
     /** The file that gets the next records. */
-    public Path activeFile() {
-        return folder().resolve(SegmentFileName.of(log.segments.active().baseOffset(), SegmentFileName.Kind.LOG));
+    public ActiveFile activeFile() {
+        String name = SegmentFileName.of(log.segments.active().baseOffset(), SegmentFileName.Kind.LOG);
+        return new ActiveFile(folder().resolve(name), log.segments.active().sizeBytes());
+    }
+
+    /** True if the {@link #activeFile} was removed or replaced, so that the next start would miss the new records. */
+    public boolean hasLostActiveFile() {
+        return activeFile().isLost(log.environment.disk(), log.segments.active());
     }
 
     public int segmentCount() {

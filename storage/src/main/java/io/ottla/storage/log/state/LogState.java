@@ -50,6 +50,9 @@ public final class LogState {
     /** Retention and compaction leave the records from this offset on alone. */
     private long heldOffset = NOTHING_HELD;
 
+    /** The high watermark at the last round of retention. */
+    private long lastSeenHighWatermark = -1;
+
     /** True if anything has changed since the last clean close. */
     private boolean changed;
 
@@ -221,6 +224,13 @@ public final class LogState {
 
     public long tieredOffset() {
         return tieredOffset;
+    }
+
+    /** Notes a round of retention. Returns true if the high watermark has stood still since the last one. */
+    public boolean noteRetentionRound() {
+        long before = lastSeenHighWatermark;
+        lastSeenHighWatermark = highWatermark();
+        return before == lastSeenHighWatermark;
     }
 
     public long heldOffset() {

@@ -17,8 +17,9 @@ final class StandIns {
             "-----BEGIN (PGP MESSAGE|AGE ENCRYPTED FILE)-----.+");
 
     private static final Pattern PLACEHOLDER = anyOf(
-            "\\$\\{\\w[\\w.-]*([:=].*)?}|\\$\\([\\w.-]+\\)", // envsubst, Flux, Kustomize
-            "\\$(PASSWORD|[A-Z]+_[A-Z_]+)",
+            "\\$\\{\\w[\\w.-]*([:=].*|}.*\\$\\{\\w+)?}|\\$\\([\\w.-]+\\)", // envsubst, Flux, Kustomize
+            "\\$(PASSWORD|[A-Z][A-Z0-9]*_[A-Z0-9_]+|[a-z0-9_]*password)",
+            "__[A-Z][A-Z0-9_]+__|%[A-Z_]*PASSWORD%|<%=.+%>", // sed, cmd, ERB
             "\\$?\\{\\{.+}}|#\\{[\\w.-]+}#?|\\(\\([\\w./-]+\\)\\)", // templates and pipelines
             "<path:.+#.+>|<[\\w .|-]+>", // the Vault plug-in of Argo CD
             "(>>)?vault:.+#.+", // Bank-Vaults

@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -11,6 +12,8 @@ import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +46,8 @@ final class FolderStatus {
     private final Set<TopicPartition> swapping = new HashSet<>();
     /** True while the start looks for logs. One that was moved by hand may not have been found yet. */
     private boolean isSearching;
+    /** True if the last look has found the folder of the metadata log. */
+    private boolean hasMetadataLog;
     /** The reports of failed data folders that wait until the search and all swaps have ended. */
     private final List<Runnable> failureReports = new ArrayList<>();
     /** Tells the controller in which data folders replicas lie. */
@@ -64,6 +69,7 @@ final class FolderStatus {
         this.replicaDirs = new ReplicaDirs(dirs);
         this.deleting = deleting;
         this.applied = views.current();
+        checkMetadataLog();
     }
 
     void cancelMovesWith(Predicate<TopicPartition> cancelMove) {
@@ -106,6 +112,22 @@ final class FolderStatus {
         }
         if (!dirs.online().isEmpty() && !dirs.online().contains(dirs.metadataDir())) {
             dirs.metadataDir().absence().ifPresent(offlineDirs::metadataDirGone);
+        }
+        checkMetadataLog();
+    }
+
+    private void checkMetadataLog() {
+        Path dir = dirs.metadataDir().path();
+        Path log = dir.resolve(TopicNames.METADATA_LOG + "-0");
+        try {
+            boolean exists = dirs.disk().exists(log);
+            if (hasMetadataLog && !exists && dirs.metadataDir().absence().isEmpty()) {
+                offlineDirs.metadataDirGone(
+                        new StorageFailure(dir, "using it", new NoSuchFileException(log.toString())));
+            }
+            hasMetadataLog = exists;
+        } catch (IOException unknown) {
+            LOG.debug("Could not check that {} is still there", log, unknown);
         }
     }
 

@@ -3,7 +3,7 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.storage.TopicPartition;
-import java.nio.file.Path;
+import io.ottla.storage.log.partition.ActiveFile;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Finds the logs of a shard whose files were removed or unmounted. Writes and syncs of an open file succeed even then, so
+ * Finds the logs of a shard whose files were removed, replaced or unmounted. Writes and syncs of an open file succeed even then, so
  * only a look at its name shows the loss. Each round looks at the logs in use, and at some of the others. Owned by the
  * shard; the {@link KeeperThread} asks the disk.
  */
@@ -46,7 +46,7 @@ final class PresenceWatch {
         for (int i = 0; i < IDLE_LOGS_PER_ROUND && !idle.isEmpty(); i++) {
             due.add(idle.remove().name());
         }
-        Map<Partition, Path> files = new LinkedHashMap<>();
+        Map<Partition, ActiveFile> files = new LinkedHashMap<>();
         for (TopicPartition name : due) {
             Partition partition = table.online(name);
             if (partition != null) {
@@ -61,8 +61,8 @@ final class PresenceWatch {
     }
 
     /** A data folder that is gone goes offline first, so that its logs are not reported one by one. */
-    private void look(Map<Partition, Path> files) {
-        files.values().removeIf(file -> !table.failures().isMissing(file));
+    private void look(Map<Partition, ActiveFile> files) {
+        files.values().removeIf(file -> !file.seemsLost(table.environment().disk()));
         if (!files.isEmpty() || table.shard().index() == 0) {
             folders.checkPresence();
         }

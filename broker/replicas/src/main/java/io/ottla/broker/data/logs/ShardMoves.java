@@ -128,11 +128,7 @@ final class ShardMoves {
             return step(move, partition, turn);
         } catch (StorageFailure failure) {
             if (isHarmless(failure, partition)) {
-                LOG.error(
-                        "Could not move {} to {}: {}",
-                        move.partition(),
-                        move.future().dir(),
-                        failure.getMessage());
+                logFailed(move, failure);
                 return false;
             }
             throw failure;
@@ -220,7 +216,7 @@ final class ShardMoves {
             return;
         }
         if (failure.isPresent()) {
-            LOG.error("Could not move {} to {}", move.partition(), move.future().dir(), failure.get());
+            logFailed(move, failure.get());
             drop(move);
             if (failure.get() instanceof StorageFailure refused && refused.outlastsItsFiles()) {
                 table.failures().storageFailed(refused, turn);
@@ -341,5 +337,17 @@ final class ShardMoves {
         move.copy().abandon();
         moves.remove(move.partition(), move);
         outcome.dropped(move);
+    }
+
+    private static void logFailed(ReplicaMove move, Throwable failure) {
+        if (failure instanceof StorageFailure) {
+            LOG.error(
+                    "Could not move {} to {}: {}",
+                    move.partition(),
+                    move.future().dir(),
+                    failure.getMessage());
+        } else {
+            LOG.error("Could not move {} to {}", move.partition(), move.future().dir(), failure);
+        }
     }
 }

@@ -217,10 +217,9 @@ public final class PartitionFailures {
      * the partition goes offline, unless its log can still be used.
      */
     public void failed(Partition partition, Throwable failure, ShardTurn turn) {
-        if (failure.getCause() instanceof NoSuchFileException
-                && isMissing(partition.log().activeFile())) {
-            checkFiles(partition, turn);
-        } else if (failure instanceof StorageFailure refused && refused.concernsLogDir()) {
+        if (failure instanceof StorageFailure refused
+                && refused.concernsLogDir()
+                && !missesOwnFile(partition, refused)) {
             storageFailed(refused, turn);
         } else if (failure instanceof Shortage && !partition.log().hasFailed()) {
             LOG.warn("Could not complete work on {}, which stays online: {}", partition, failure.getMessage());
@@ -236,22 +235,19 @@ public final class PartitionFailures {
 
     /** Takes a partition offline if its newest segment has lost its name. The next start would not find its records. */
     public void checkFiles(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition
-                && isMissing(partition.log().activeFile())) {
-            IOException gone =
-                    new IOException(partition.log().activeFile() + " was removed, moved or unmounted while in use");
+        if (table.online(partition.name()) == partition && partition.log().hasLostActiveFile()) {
+            IOException gone = new IOException(
+                    partition.log().activeFile().path() + " was removed, moved or unmounted while in use");
             LOG.error("Took {} offline until the next start: {}", partition, gone.getMessage());
             takeOfflineAlone(partition, gone, turn);
         }
     }
 
-    /** False if the disk does not tell. Safe from any thread. */
-    public boolean isMissing(Path file) {
-        try {
-            return !table.environment().disk().exists(file);
-        } catch (IOException unknown) {
-            return false;
-        }
+    /** A file that was removed says nothing against its disk. */
+    private static boolean missesOwnFile(Partition partition, StorageFailure failure) {
+        return failure.getCause() instanceof NoSuchFileException missing
+                && missing.getFile() != null
+                && Path.of(missing.getFile()).startsWith(partition.log().folder());
     }
 
     /** The partitions that have gone offline in a working data folder, with the reasons. Safe from any thread. */

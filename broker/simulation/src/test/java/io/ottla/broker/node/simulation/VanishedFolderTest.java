@@ -1,10 +1,13 @@
 package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.dirs.MetaProperties;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files vanish under node 1, which leads a partition. */
 @Tag("full")
@@ -97,5 +101,75 @@ class VanishedFolderTest {
         cluster.run(NOTICE_MS);
 
         assertThat(partition.state()).isEqualTo(before);
+    }
+
+    @Test
+    void aLogWhoseActiveSegmentIsReplacedByACopyGoesOffline() {
+        Path active = partition.segments(1).getLast();
+        byte[] copy = partition.files(1).copyOf(active);
+        partition.files(1).delete(active);
+        partition.files(1).write(active, copy);
+        partition.fill(1);
+
+        awaitHandover();
+        partition.restart(1, () -> {});
+        partition.awaitSound();
+        assertThat(partition.offsets(1)).hasSize(5);
+    }
+
+    @Test
+    void aNodeWithoutItsMetadataLogEnds() {
+        partition.files(1).delete(cluster.plan().metadataLog());
+
+        assertThatThrownBy(() -> cluster.run(NOTICE_MS)).hasMessageContaining("the metadata log is gone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, NOTICE_MS})
+    void aTopicCanBeCreatedAgainAfterItsFolderWasRemoved(int pauseMs) {
+        partition.files(1).delete(folder);
+        cluster.run(pauseMs);
+
+        partition.create(ScriptedPartition.ALL);
+
+        assertDirsStayOnline();
+        partition.awaitSound();
+    }
+
+    @Test
+    void aCompactionThatMissesASegmentLeavesTheOtherLogsOnline() {
+        partition.lose(1, 0);
+        partition.configure("cleanup.policy", "compact");
+
+        assertDirsStayOnline();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyThatHasLostASegmentDoesNotReplaceItsLog(boolean isForced) {
+        partition.create(List.of(1));
+        partition.fill(11);
+        Path target = partition.move(1);
+        new SickDisks(cluster).delay(partition.node(1), SimulatedDisk.Operation.FORCE, target, 200);
+        partition.await("all is copied", () -> copiedSegments(target).size() == 4);
+        cluster.run(isForced ? 3_000 : 0);
+
+        partition.files(1).delete(copiedSegments(target).get(1));
+
+        assertDirsStayOnline();
+        assertThat(partition.offsets(1)).hasSize(11);
+    }
+
+    private List<Path> copiedSegments(Path dir) {
+        return partition
+                .files(1)
+                .below(dir)
+                .filter(file -> StoredFiles.isSegment(file) && file.toString().contains("-future"))
+                .toList();
+    }
+
+    private void assertDirsStayOnline() {
+        cluster.run(65_000);
+        assertThat(cluster.metadata().image().nodes().broker(1).directories()).hasSize(2);
     }
 }
