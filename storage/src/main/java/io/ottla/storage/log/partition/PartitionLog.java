@@ -114,7 +114,10 @@ public final class PartitionLog {
     /** The file that gets the next records. */
     public ActiveFile activeFile() {
         String name = SegmentFileName.of(log.segments.active().baseOffset(), SegmentFileName.Kind.LOG);
-        return new ActiveFile(folder().resolve(name), log.segments.active().sizeBytes());
+        return new ActiveFile(
+                folder().resolve(name),
+                log.segments.active().baseOffset(),
+                log.segments.active().sizeBytes());
     }
 
     /** True if the {@link #activeFile} was removed or replaced, so that the next start would miss the new records. */

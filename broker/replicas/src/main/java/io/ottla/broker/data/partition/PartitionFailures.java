@@ -7,6 +7,8 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.partition.ActiveFile;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
 import io.ottla.wire.api.ErrorCode;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -235,12 +238,31 @@ public final class PartitionFailures {
 
     /** Takes a partition offline if its newest segment has lost its name. The next start would not find its records. */
     public void checkFiles(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition && partition.log().hasLostActiveFile()) {
+        if (table.online(partition.name()) == partition
+                && partition.log().hasLostActiveFile()
+                && !leaveToRepair(partition, turn)) {
             IOException gone = new IOException(
                     partition.log().activeFile().path() + " was removed, moved or unmounted while in use");
             LOG.error("Took {} offline until the next start: {}", partition, gone.getMessage());
             takeOfflineAlone(partition, gone, turn);
         }
+    }
+
+    /** Notes a removed active segment as damage. Returns false if no repair can help, or the file has taken records since. */
+    private boolean leaveToRepair(Partition partition, ShardTurn turn) {
+        PartitionLog log = partition.log();
+        ActiveFile file = log.activeFile();
+        long fromOffset = Math.max(file.baseOffset(), log.logStartOffset());
+        if (!partition.leadership().replicated()
+                || fromOffset >= log.logEndOffset()
+                || !file.isRemovedAlone(table.environment().disk())) {
+            return false;
+        }
+        Optional<OffsetRange> known = log.coldReads().damageAt(fromOffset);
+        if (known.isEmpty()) {
+            note(partition, new OffsetRange(fromOffset, log.logEndOffset()), file.path() + " was removed", turn);
+        }
+        return known.isEmpty() || known.get().toOffset() >= log.logEndOffset();
     }
 
     /** A file that was removed says nothing against its disk. */

@@ -62,10 +62,25 @@ class VanishedFolderTest {
     }
 
     @Test
-    void aLogWithoutItsActiveSegmentGoesOffline() {
+    void aLogWithoutItsActiveSegmentIsRepaired() {
         partition.files(1).delete(partition.segments(1).getLast());
 
         awaitHandover();
+        partition.awaitSound();
+        assertThat(partition.offsets(1)).hasSize(4);
+    }
+
+    @Test
+    void aRemovedSegmentThatGoesOnTakingRecordsTakesItsLogOffline() {
+        partition.create(List.of(1, 2));
+        partition.fill(4);
+        partition.files(1).delete(partition.segments(1).getLast());
+        partition.awaitDamage(1);
+
+        partition.fill(1);
+        cluster.run(NOTICE_MS);
+
+        assertThat(partition.state().isr().contains(1)).isFalse();
     }
 
     @Test
