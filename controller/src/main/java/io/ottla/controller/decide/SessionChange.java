@@ -12,7 +12,7 @@ public sealed interface SessionChange {
     interface Receiver {
         void take(Registered registered);
 
-        void take(Heard heard, long nowMs);
+        void take(Heard heard, long endOffset, long nowMs);
 
         void take(ShuttingDown shuttingDown, long endOffset);
 
@@ -55,7 +55,7 @@ public sealed interface SessionChange {
             implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
-            sessions.take(this, nowMs);
+            sessions.take(this, endOffset, nowMs);
         }
     }
 

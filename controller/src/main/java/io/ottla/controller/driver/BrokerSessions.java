@@ -63,6 +63,9 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         private long heardMs = NEVER;
         private long activeSinceMs;
         private long metadataOffset = NOTHING_READ;
+        /** The last time at which the broker had all metadata, or had got further. */
+        private long followedMs;
+
         private boolean fenced = true;
         private Doubt doubt = Doubt.NONE;
         private long relievedMs;
@@ -161,9 +164,13 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
-    public void take(SessionChange.Heard heard, long nowMs) {
+    public void take(SessionChange.Heard heard, long endOffset, long nowMs) {
         Session session = sessions.computeIfAbsent(heard.brokerId(), any -> new Session(heard.brokerEpoch()));
         session.heardMs = nowMs;
+        if (heard.metadataOffset() != session.metadataOffset || heard.metadataOffset() >= endOffset) {
+            session.followedMs = nowMs;
+        }
+        links.noteMetadata(heard.brokerId(), nowMs - session.followedMs > settings.timeoutMs());
         session.metadataOffset = heard.metadataOffset();
         if (session.fenced) {
             session.activeSinceMs = nowMs;
@@ -409,6 +416,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         for (Session session : sessions.values()) {
             session.activeSinceMs += byMs;
             session.relievedMs += byMs;
+            session.followedMs += byMs;
             if (session.heardMs != NEVER) {
                 session.heardMs += byMs;
             }

@@ -4,6 +4,7 @@ import io.ottla.controller.image.ReplicaList;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The brokers that other brokers cannot reach, as their heartbeats tell. A link has a direction. The links are in memory
@@ -20,6 +21,9 @@ public final class BrokenLinks {
 
     /** The broken and the suspect links, by the broker that they lead to, and then by the one that they come from. */
     private final Map<Integer, Map<Integer, Link>> links = new TreeMap<>();
+
+    /** The brokers that the metadata no longer reaches, as when their disk hangs. They would not learn of an election. */
+    private final Set<Integer> stuck = new TreeSet<>();
 
     private record Link(boolean isBroken, long sinceMs) {}
 
@@ -44,9 +48,18 @@ public final class BrokenLinks {
         links.values().removeIf(Map::isEmpty);
     }
 
+    public void noteMetadata(int brokerId, boolean isStuck) {
+        if (isStuck) {
+            stuck.add(brokerId);
+        } else {
+            stuck.remove(brokerId);
+        }
+    }
+
     /** Forgets the links of a broker that is no longer active. A broker that is down says nothing about the network. */
     public void forget(int brokerId) {
         links.remove(brokerId);
+        stuck.remove(brokerId);
         links.values().forEach(inbound -> inbound.remove(brokerId));
     }
 
@@ -65,10 +78,11 @@ public final class BrokenLinks {
         return (int) inbound(brokerId).values().stream().filter(Link::isBroken).count();
     }
 
-    /** True if no link from these brokers to {@code leader} is broken or suspect. */
+    /** True if the metadata reaches {@code leader}, and no link from these brokers to it is broken or suspect. */
     boolean canFollow(ReplicaList followers, int leader) {
         Map<Integer, Link> inbound = inbound(leader);
-        return inbound.isEmpty() || followers.filter(inbound::containsKey).isEmpty();
+        return !stuck.contains(leader)
+                && (inbound.isEmpty() || followers.filter(inbound::containsKey).isEmpty());
     }
 
     private Map<Integer, Link> inbound(int to) {

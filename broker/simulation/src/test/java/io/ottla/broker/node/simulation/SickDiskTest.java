@@ -149,6 +149,20 @@ class SickDiskTest {
     }
 
     @Test
+    void aBrokerWhoseMetadataLogHangsIsPassedOverInElections() {
+        found(1);
+        createSoleReplica();
+        disks.delay(node(), Operation.FORCE, StoredFiles.ROOT, SickDisks.HANG_MS);
+        cluster.run(20_000);
+        assertThat(cluster.metadata().of(sick).isr().contains(NODE)).isTrue();
+
+        cluster.operator().prefer(sick, NODE);
+
+        disks.writeFor(5_000);
+        assertThat(cluster.metadata().of(sick).leader()).isEqualTo(1);
+    }
+
+    @Test
     void slowSyncsOfAFollowerDelayNoPartitionOnItsOtherDisk() {
         found(1, ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.FLUSHES);
         long usual = committedOnGoodDisk();
