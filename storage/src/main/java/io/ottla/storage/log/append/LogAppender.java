@@ -133,7 +133,7 @@ public final class LogAppender implements LogGuard.Staging {
     }
 
     private boolean isDoubtful(AppendVerdict verdict, long producerId, AppendRequest request) {
-        if (!log.health.isDamaged() || !log.health.isRepairable()) {
+        if (!log.health.mayLackRecords() || !log.health.isRepairable()) {
             doubts = null;
             return false;
         }

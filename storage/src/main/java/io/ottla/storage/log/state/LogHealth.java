@@ -138,7 +138,14 @@ public final class LogHealth {
 
     /** The producers' state may lack damaged batches below this offset; 0 if it lacks none. */
     public long hiddenEndOffset() {
-        return isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset ? hiddenEndOffset : 0;
+        boolean hides =
+                !doubtedGaps.isEmpty() || (isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset);
+        return hides ? hiddenEndOffset : 0;
+    }
+
+    /** True if the log is damaged, or has a gap in doubt. */
+    public boolean mayLackRecords() {
+        return isDamaged() || !doubtedGaps.isEmpty();
     }
 
     /** Forgets the damage and the doubts outside these offsets. */

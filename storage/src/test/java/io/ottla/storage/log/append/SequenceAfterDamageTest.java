@@ -3,7 +3,9 @@ package io.ottla.storage.log.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.log.LogTestBed;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.wire.api.ErrorCode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SequenceAfterDamageTest {
@@ -46,6 +48,21 @@ class SequenceAfterDamageTest {
 
         assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Appended.class);
         assertThat(secondBatch(bed, 8)).isInstanceOf(StageResult.Duplicate.class);
+    }
+
+    @Test
+    void aGapInDoubtMayHideABatchToo() {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        bed.append(bed.builder("before").producer(7, (short) 0, 0));
+        bed.append("in the gap");
+        OffsetRange gap = new OffsetRange(1, 2);
+        bed.log.health().doubt(List.of(gap));
+        bed.log.health().noteProducersRebuilt();
+
+        assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Rejected.class);
+        bed.log.health().endDoubt(gap);
+        assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Appended.class);
     }
 
     private static StageResult secondBatch(LogTestBed bed, long producerId) {
