@@ -29,6 +29,9 @@ final class AcceptedLosses {
 
     private int askedEpoch;
 
+    /** The node that led before the partition lost its leader; -1 once another has begun to act. */
+    private int lastLeader = -1;
+
     /** By node, the end of the committed batches that it has flushed, and that no damage has taken since. */
     private final Map<Integer, Long> flushedOffsets = new TreeMap<>();
 
@@ -49,9 +52,14 @@ final class AcceptedLosses {
     /** Notes that a leader has begun to act, and goes on from this end of the history. */
     void led(int epoch, long endOffset) {
         flushedOffsets.replaceAll((node, offset) -> Math.min(offset, endOffset));
+        lastLeader = -1;
         if (epoch > askedEpoch) {
             unheard.clear();
         }
+    }
+
+    void lostLeader(int node) {
+        lastLeader = node;
     }
 
     void flushed(SimulatedHost host, long offset) {
@@ -119,8 +127,12 @@ final class AcceptedLosses {
             return Optional.of(Excuse.FORCED_ELECTION);
         }
         Harm harm = harmedOn(leader.id).get(placeOf(batch));
+        // Such an election passes over a last leader with a new disk, and has to guess among the others.
+        boolean hasGuessed = harmedOn(lastLeader).get(placeOf(batch)) == Harm.DAMAGE;
         boolean hasLost =
                 harm == Harm.DAMAGE || (harm != null && !cluster.plan().has(ClusterPlan.Trait.FLUSHES));
-        return isBlind && (hasLost || !unheard.isEmpty()) ? Optional.of(Excuse.BLIND_ELECTION) : Optional.empty();
+        return isBlind && (hasLost || hasGuessed || !unheard.isEmpty())
+                ? Optional.of(Excuse.BLIND_ELECTION)
+                : Optional.empty();
     }
 }

@@ -38,6 +38,7 @@ final class CommittedRecords {
     /** The nodes on which a fault has made a hole in the log. Only their files are compared, at the end. */
     private final Set<Integer> spoiled = new TreeSet<>();
 
+    private int leaderId = -1;
     private List<Integer> replicaIds = List.of();
 
     /** The newest epoch in which a leader has acted. */
@@ -263,6 +264,10 @@ final class CommittedRecords {
             copies.afterMove();
         }
         replicaIds = now.replicas().toList();
+        if (!now.hasLeader() && leaderId >= 0) {
+            accepted.lostLeader(leaderId);
+        }
+        leaderId = now.leader();
     }
 
     /** True if the replicas that the metadata calls in sync must have the whole history. */

@@ -249,6 +249,7 @@ final class DiskFaults {
             backups.remove(host);
             harm(host, cluster.checks().withKeyed(), "an empty disk", () -> {
                 host.files().in(StoredFiles.ROOT).forEach(host.files()::delete);
+                host.loseVotes();
                 cluster.excuses().noteStep("format");
                 host.format();
             });
@@ -289,6 +290,7 @@ final class DiskFaults {
                     .forEach(files::delete);
             backup.keySet().stream().filter(goesBack).forEach(file -> files.write(file, backup.get(file)));
             if (isWhole && !isHarmless) {
+                host.loseVotes();
                 cluster.excuses().noteStep("repair rolled-back");
                 files.in(StoredFiles.ROOT).forEach(files::markRolledBack);
             }

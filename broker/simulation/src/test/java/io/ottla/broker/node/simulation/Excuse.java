@@ -13,7 +13,7 @@ enum Excuse {
     /** The operator has forced an election without the replicas that have a batch. */
     FORCED_ELECTION,
 
-    /** An election that cannot compare logs has chosen a replica from which a fault took a batch. */
+    /** An election that cannot compare logs has lost a batch that a fault took from the new or the last leader. */
     BLIND_ELECTION,
 
     /** A transaction has lost one of its own batches, markers or states. */
@@ -28,6 +28,10 @@ enum Excuse {
     /** A backup was too slow for a tombstone, and has warned of that. */
     SLOW_BACKUP,
 
+    /** A node has stopped, since most controllers have forgotten an election that it knows of. */
+    LOST_CONTROLLERS,
+    /** A damaged replica waits for the operator, since its partition cannot take writes without it. */
+    NO_SPARE_REPLICA,
     /** No replica has the records in a hole, so the operator must give them up. */
     OPERATOR_GIVES_UP;
 

@@ -27,10 +27,10 @@ record Healing(SimulatedCluster cluster) {
         until("all logs are equal and fully read", forAll(this::isFinished));
         cluster.clients().check(cluster.checks().all());
         cluster.checks().withKeyed().forEach(cluster.clients()::readAgain);
-        until(
-                "all damage is repaired",
-                Runbook.REPAIR_PATIENCE_MS,
-                forAll(records -> isFinished(records) && isIntact(records)));
+        until("all damage is repaired", Runbook.REPAIR_PATIENCE_MS, forAll(records -> {
+            new Runbook(cluster).allowRepair(records);
+            return isFinished(records) && isIntact(records);
+        }));
         cluster.clients().check(cluster.checks().all());
         for (CommittedRecords records : cluster.checks().withKeyed()) {
             records.copies.check();

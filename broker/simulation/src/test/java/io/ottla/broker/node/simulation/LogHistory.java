@@ -30,6 +30,9 @@ final class LogHistory {
     private final List<RecordBatch> abandoned = new ArrayList<>();
     private final Map<String, RecordBatch> latestOfKey = new TreeMap<>();
 
+    /** Retention has deleted the batches below this offset. */
+    private long expiredOffset;
+
     /** @param isCleaned true for the topic of {@link KeyedWriter} */
     LogHistory(boolean isCleaned) {
         this.isCleaned = isCleaned;
@@ -113,7 +116,8 @@ final class LogHistory {
     /** True for a batch that is due, and for a tombstone that is not lost: a log that ends before it brings a key back. */
     boolean matters(long offset) {
         return due.contains(offset)
-                || (!lost.contains(offset)
+                || (offset >= expiredOffset
+                        && !lost.contains(offset)
                         && latestOfKey.values().stream()
                                 .anyMatch(batch -> batch.baseOffset() == offset && isInLine(batch)));
     }
@@ -124,6 +128,7 @@ final class LogHistory {
 
     void expireBefore(long offset) {
         due.headSet(offset).clear();
+        expiredOffset = Math.max(expiredOffset, offset);
     }
 
     void lose(long offset) {
@@ -135,6 +140,7 @@ final class LogHistory {
         line.cutAt(offset).all().values().forEach(bytes -> abandoned.add(RecordBatch.at(bytes, 0)));
         due.tailSet(offset).clear();
         lost.tailSet(offset).clear();
+        expiredOffset = Math.min(expiredOffset, offset);
     }
 
     /** The first due offset that is not among these; the end of the history if there is none. */

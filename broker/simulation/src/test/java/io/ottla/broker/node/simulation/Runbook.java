@@ -15,6 +15,7 @@ record Runbook(SimulatedCluster cluster) {
     static final int REPAIR_PATIENCE_MS = 600_000;
 
     private static final String GIVES_UP = "unclean.leader.election.enable";
+    private static final String MINIMUM = "min.insync.replicas";
 
     /** Fails unless the condition holds in time. The time begins anew after each step of the operator. */
     void await(String what, long patienceMs, BooleanSupplier condition) {
@@ -25,6 +26,26 @@ record Runbook(SimulatedCluster cluster) {
                 return;
             }
             giveUp(stuck.get());
+        }
+    }
+
+    /** Lowers the minimum of a damaged partition that needs all its replicas, as {@code ottla status} advises. */
+    void allowRepair(CommittedRecords records) {
+        String topic = records.id.topic();
+        if (cluster.plan().minInSync() > 1
+                && cluster.metadata().of(records.id).replicas().size()
+                        == cluster.plan().minInSync()
+                && records.files.replicas().stream()
+                        .flatMap(host -> records.logOn(host).stream())
+                        .anyMatch(log -> log.health().isDamaged())
+                && !"1"
+                        .equals(cluster.metadata()
+                                .image()
+                                .configs()
+                                .ofTopic(topic)
+                                .get(MINIMUM))) {
+            cluster.excuses().use(Excuse.NO_SPARE_REPLICA, records.id.toString());
+            cluster.operator().configure(topic, MINIMUM, "1");
         }
     }
 

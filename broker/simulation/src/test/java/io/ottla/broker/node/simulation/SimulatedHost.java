@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.storage.disk.sim.Platform;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.journal.JournalFolder;
@@ -10,9 +11,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The computer of one node: its disk, its ports, and at times a process. */
 final class SimulatedHost {
@@ -45,6 +48,7 @@ final class SimulatedHost {
 
     private String addedSettings = "";
     private boolean isGone;
+    private boolean hasLostVotes;
     private Runnable afterPowerFailure = () -> {};
 
     SimulatedHost(int id, SimulatedCluster cluster) {
@@ -145,7 +149,20 @@ final class SimulatedHost {
     /** Notes that the process has ended by itself. Only a full or failed disk is a reason for a fatal error. */
     void exited(Optional<Throwable> fatal) {
         kill();
-        fatal.ifPresent(cause -> cluster.log().fatal(id, cause));
+        boolean haveMostForgotten =
+                2 * cluster.hosts().stream().filter(host -> host.hasLostVotes).count() > ClusterPlan.VOTERS;
+        if (haveMostForgotten
+                && Stream.iterate(fatal.orElse(null), Objects::nonNull, Throwable::getCause)
+                        .anyMatch(OtherHistoryException.class::isInstance)) {
+            cluster.excuses().use(Excuse.LOST_CONTROLLERS, "node " + id);
+        } else {
+            fatal.ifPresent(cause -> cluster.log().fatal(id, cause));
+        }
+    }
+
+    /** Notes that the node's metadata log was emptied or rolled back. */
+    void loseVotes() {
+        hasLostVotes = id <= ClusterPlan.VOTERS;
     }
 
     void kill() {

@@ -118,20 +118,30 @@ final class SimulatedWriter extends SimulatedClient {
         open.send(to, request, this::failed);
     }
 
-    /** Checks that the log has the batches once, in order and without a gap, and each acknowledged one at its offset. */
+    /**
+     * Checks that the log has the batches once and in order, and each acknowledged one at its offset. A batch may be left
+     * out only where the history has a hole: damage has taken those records before they were committed.
+     */
     void check(Map<Long, ByteBuffer> log) {
-        List<BatchId> stored = new ArrayList<>();
         Map<BatchId, Long> offsets = new HashMap<>();
-        new TreeMap<>(log).forEach((offset, bytes) -> {
-            RecordBatch batch = RecordBatch.at(bytes, 0);
+        int next = 0;
+        long nextOffset = 0;
+        boolean followsHole = false;
+        for (Map.Entry<Long, ByteBuffer> entry : new TreeMap<>(log).entrySet()) {
+            RecordBatch batch = RecordBatch.at(entry.getValue(), 0);
+            followsHole |= entry.getKey() > nextOffset;
+            nextOffset = batch.nextOffset();
             if (batch.producerId() / IDS_PER_WRITER == producerId / IDS_PER_WRITER) {
-                stored.add(new BatchId(batch.producerId(), batch.baseSequence()));
-                offsets.put(stored.getLast(), offset);
+                BatchId id = new BatchId(batch.producerId(), batch.baseSequence());
+                List<BatchId> allowed = made.subList(next, followsHole ? made.size() : Math.min(next + 1, made.size()));
+                assertThat(id)
+                        .as("the batch at %d in %s", entry.getKey(), partition)
+                        .matches(allowed::contains, "one of " + allowed);
+                next += allowed.indexOf(id) + 1;
+                followsHole = false;
+                offsets.put(id, entry.getKey());
             }
-        });
-        assertThat(stored)
-                .as("batches of a producer in %s", partition)
-                .isEqualTo(made.subList(0, Math.min(stored.size(), made.size())));
+        }
         acknowledgedOffsets.forEach((id, offset) -> assertThat(offsets.get(id))
                 .as("offset of the acknowledged %s in %s", id, partition)
                 .isEqualTo(offset));
