@@ -41,7 +41,7 @@ final class ClusterFolder {
         if (settings.node().newClusterId().isEmpty() || !knowsVoters) {
             throw new DataFolderException("The data folder " + folder
                     + " is missing or empty, and the settings name other nodes. If its disk is only unmounted, mount it."
-                    + " Otherwise run 'ottla format' first, with the same"
+                    + " Run 'ottla format' first if the folder is new, with the same"
                     + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
                     + " meta.properties. To replace a controller's disk, also give --initial-controllers with the present"
                     + " voters and the ids of their folders");

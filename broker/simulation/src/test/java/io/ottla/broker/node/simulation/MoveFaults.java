@@ -22,6 +22,10 @@ record MoveFaults(SimulatedCluster cluster) {
     }
 
     void moveAndLosePower(PartitionId id) {
+        if (cluster.metadata().of(id) == null) {
+            // The topic was deleted while another of its partitions suffered this fault.
+            return;
+        }
         List<SimulatedHost> victims = victimsAmong(move(id));
         cluster.run(cluster.random().nextInt(LATER_MAX_MS / 3));
         victims.forEach(SimulatedHost::losePower);

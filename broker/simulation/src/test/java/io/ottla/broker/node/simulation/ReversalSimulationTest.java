@@ -146,6 +146,7 @@ class ReversalSimulationTest {
                 old.cluster().clients().endWriters();
             }
             if (handover == Handover.POWER_FAILS) {
+                old.cluster().excuses().allow(Excuse.NEVER_FLUSHED, Excuse.TORN_TRANSACTION);
                 old.cluster().hosts().forEach(SimulatedHost::losePower);
             }
             succeed(next::promote);

@@ -46,7 +46,9 @@ final class StoredCopies {
 
     /** Includes batches that are not committed: a leader may still commit those that the host has reported. */
     Set<OffsetAndEpoch> placesOn(SimulatedHost host) {
-        return Stream.concat(on(host).stream().map(history::at), files.batchesOn(host))
+        return Stream.concat(
+                        on(host).stream().map(history::at),
+                        files.batchesOn(host).filter(batch -> batch.magic() == RecordBatch.MAGIC))
                 .map(AcceptedLosses::placeOf)
                 .collect(Collectors.toSet());
     }
