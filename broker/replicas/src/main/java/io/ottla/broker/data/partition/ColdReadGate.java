@@ -7,8 +7,11 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.ColdRead;
 import io.ottla.storage.log.read.ColdReads;
+import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchBuilder;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -63,6 +66,9 @@ public final class ColdReadGate {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
+        if (damage.isPresent() && !isForLeader) {
+            markEndOf(damage.get(), partition, turn);
+        }
         long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
         if (!isForLeader && partition.log().health().isInDoubtedGap(startOffset)) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -80,6 +86,30 @@ public final class ColdReadGate {
         reads.ahead(startOffset, maxBytes, checkOf(partition)).ifPresent(next -> run(partition, next, later -> {}));
         serve(partition, startOffset, maxBytes, turn, reader);
         return null;
+    }
+
+    /**
+     * Appends an empty batch after skipped damage at the log's end. A follower passes a gap only by the batch after it,
+     * and no producer can write one until that follower is in sync. A mirror must keep the offsets of its source.
+     */
+    private void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
+        long endOffset = leader.log().stagedEndOffset();
+        if (damage.toOffset() < endOffset
+                || leader.isInSyncEnough()
+                || leader.settings().isReadOnly()) {
+            return;
+        }
+        int epoch = leader.leadership().epoch();
+        ByteBuffer empty = new BatchBuilder()
+                .baseOffset(endOffset)
+                .lastOffset(endOffset)
+                .leaderEpoch(epoch)
+                .maxTimestamp(turn.nowMs())
+                .build();
+        table.failures().guarded(leader, turn, () -> {
+            leader.log().stage(empty, AppendOrigin.REPLICATION, epoch, turn.nowMs());
+            table.touch(leader, turn);
+        });
     }
 
     private static long nearestLocalOffset(PartitionLog log, long offset) {

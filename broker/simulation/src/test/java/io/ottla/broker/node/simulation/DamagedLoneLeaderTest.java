@@ -53,6 +53,23 @@ class DamagedLoneLeaderTest {
     }
 
     @Test
+    void aFollowerPassesGivenUpRecordsAtTheEndOfTheLog() {
+        partition.create(List.of(1, 2));
+        partition.fill(3);
+        partition.cluster.host(2).losePower();
+        partition.await("the leader is alone", () -> partition.state().isr().size() == 1);
+        partition.fill(1);
+        partition.flip(1, 1);
+        partition.awaitDamage(1);
+        partition.start(2);
+
+        partition.configure("unclean.leader.election.enable", "true");
+
+        partition.await("both are in sync", () -> partition.state().isr().size() == 2);
+        assertThat(partition.offsets(2)).containsExactly(0L, 1L, 2L);
+    }
+
+    @Test
     void theLeaderStaysIfItHasCommittedRecordsAlone() {
         loseRecordsOfLeaderAlone(() -> {
             partition.configure("min.insync.replicas", "1");
