@@ -59,6 +59,9 @@ class DamagedLoneLeaderTest {
         partition.cluster.host(2).losePower();
         partition.await("the leader is alone", () -> partition.state().isr().size() == 1);
         partition.fill(1);
+        // A follower must reach the start of the new epoch to get in sync.
+        partition.restart(1, () -> {});
+        partition.await("it leads again", () -> partition.state().leader() == 1);
         partition.flip(1, 1);
         partition.awaitDamage(1);
         partition.start(2);
