@@ -24,6 +24,6 @@ class UnformattedFolderTest {
                 .build();
 
         assertThatThrownBy(() -> Ottla.start(settings))
-                .hasMessageContainingAll("mount it", "run 'ottla format' first, with the same cluster id on all nodes");
+                .hasMessageContainingAll("mount it", "'ottla format' first", "with the same cluster id on all nodes");
     }
 }
