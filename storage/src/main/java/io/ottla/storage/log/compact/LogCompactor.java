@@ -3,7 +3,6 @@ package io.ottla.storage.log.compact;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
-import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
@@ -12,12 +11,7 @@ import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
-import io.ottla.storage.segment.SegmentFileName;
-import io.ottla.storage.segment.SegmentFileName.Kind;
-import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,17 +20,6 @@ import org.slf4j.Logger;
 /**
  * The part of compaction that runs on the log's thread. Decides when to compact the log, and replaces old segments by
  * compacted segments. A cleaner thread writes the compacted segments.
- *
- * <p>How a segment {@code x} is replaced:
- *
- * <pre>
- *   1  x.log.cleaned → x.log.swap, and its indexes
- *   2  the replaced segments → .deleted
- *   3  x.log.swap → x.log, and its indexes
- * </pre>
- *
- * <p>After a crash in step 1 or earlier, the restart deletes the new files. After a later crash, the restart finishes
- * the replacement. This is also true for a power failure, because file systems keep the order of renames.
  */
 public final class LogCompactor {
     private static final Logger LOG = Loggers.of(LogCompactor.class);
@@ -51,9 +34,6 @@ public final class LogCompactor {
 
     private static final long URGENT_BYTES_MIN = 16 << 10;
     private static final long URGENT_BYTES_MAX = 64 << 20;
-
-    private static final List<Kind> FILES =
-            List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);
 
     private final LogState log;
     private final LogFlusher flusher;
@@ -215,12 +195,7 @@ public final class LogCompactor {
     private boolean apply(CompactionTask task, CompactionTask.Step step, long nowMs) throws IOException {
         switch (step) {
             case CompactionTask.Step.Swap swap -> {
-                if (isStillWanted(task, swap.group()) && leaveJournal(swap.group()) && beginSwap(swap.group(), nowMs)) {
-                    finishSwap(swap.group(), nowMs);
-                } else {
-                    discard(swap.group(), Stage.CLEANED);
-                    task.cancel();
-                }
+                swap(task, swap.group(), nowMs);
                 return true;
             }
             case CompactionTask.Step.Done done -> {
@@ -245,6 +220,19 @@ public final class LogCompactor {
         }
         running = running == task ? null : running;
         return false;
+    }
+
+    private void swap(CompactionTask task, Compaction.CleanedGroup group, long nowMs) throws IOException {
+        SegmentSwap swap = new SegmentSwap(log, flusher, reader, group.cleaned());
+        if (!isStillWanted(task, group)) {
+            swap.discard();
+            task.cancel();
+            return;
+        }
+        swap.replace(group.replaced().size(), nowMs).ifPresent(shortage -> {
+            pause(shortage, nowMs);
+            task.cancel();
+        });
     }
 
     private void pause(Throwable shortage, long nowMs) {
@@ -288,78 +276,5 @@ public final class LogCompactor {
             }
         }
         return true;
-    }
-
-    /** Returns false after a shortage, which must not end the use of the log. */
-    private boolean leaveJournal(Compaction.CleanedGroup group) throws IOException {
-        try {
-            flusher.leaveJournal(group.replaced().getLast().baseOffset());
-            return true;
-        } catch (ShortageException passing) {
-            return false;
-        }
-    }
-
-    private List<LogSegment> replacedBy(Compaction.CleanedGroup group) {
-        int first = log.segments.floor(group.cleaned().baseOffset());
-        return List.copyOf(
-                log.segments.all().subList(first, first + group.replaced().size()));
-    }
-
-    /** Runs step 1. Returns false if the disk has no room for the new names. The old segments then stay in use. */
-    private boolean beginSwap(Compaction.CleanedGroup group, long nowMs) throws IOException {
-        log.ownFiles.beforeSwap(replacedBy(group), group.cleaned());
-        try {
-            rename(group.cleaned(), Stage.CLEANED, Stage.SWAP);
-            return true;
-        } catch (ShortageException full) {
-            // These go before the .cleaned files, without which a restart would take them for complete.
-            discard(group, Stage.SWAP);
-            log.ownFiles.afterChange();
-            pause(full, nowMs);
-            return false;
-        }
-    }
-
-    private void finishSwap(Compaction.CleanedGroup group, long nowMs) throws IOException {
-        SegmentFacts cleaned = group.cleaned();
-        int first = log.segments.floor(cleaned.baseOffset());
-        List<LogSegment> old = replacedBy(group);
-        List<Path> deleted = new ArrayList<>();
-        for (LogSegment segment : old) {
-            deleted.addAll(segment.markDeleted());
-            if (segment.baseOffset() != cleaned.baseOffset()) {
-                deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
-            }
-        }
-        log.environment
-                .deletions()
-                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
-        rename(cleaned, Stage.SWAP, Stage.LIVE);
-        LogSegment replacement = new LogSegment(
-                log.environment.files(), log.folder, cleaned, old.getLast().createdMs(), 0);
-        log.segments.replace(first, old.size(), replacement);
-        log.noteNamesChanged();
-
-        reader.forget();
-        log.ownFiles.afterChange();
-    }
-
-    private void rename(SegmentFacts segment, Stage from, Stage to) throws IOException {
-        for (Kind kind : FILES) {
-            if (kind != Kind.TRANSACTION_INDEX || segment.abortedEntries() > 0) {
-                log.withRoom(() -> log.environment.disk().rename(path(segment, kind, from), path(segment, kind, to)));
-            }
-        }
-    }
-
-    private void discard(Compaction.CleanedGroup group, Stage stage) throws IOException {
-        for (Kind kind : FILES) {
-            log.environment.disk().delete(path(group.cleaned(), kind, stage));
-        }
-    }
-
-    private Path path(SegmentFacts segment, Kind kind, Stage stage) {
-        return log.folder.resolve(SegmentFileName.of(segment.baseOffset(), kind, stage));
     }
 }

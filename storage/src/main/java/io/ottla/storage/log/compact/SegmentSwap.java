@@ -1,0 +1,115 @@
+package io.ottla.storage.log.compact;
+
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.read.LogReader;
+import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.segment.SegmentFileName.Stage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Puts a segment {@code x} that compaction or a repair has written in the place of closed ones. Runs on the log's thread.
+ *
+ * <pre>
+ *   1  x.log.cleaned → x.log.swap, and its indexes
+ *   2  the replaced segments → .deleted
+ *   3  x.log.swap → x.log, and its indexes
+ * </pre>
+ *
+ * <p>After a crash in step 1 or earlier, the restart deletes the new files. After a later crash, the restart finishes
+ * the replacement. This is also true for a power failure, because file systems keep the order of renames.
+ */
+public final class SegmentSwap {
+    private static final List<Kind> FILES =
+            List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);
+
+    private final LogState log;
+    private final LogFlusher flusher;
+    private final LogReader reader;
+    private final SegmentFacts written;
+
+    /** @param written the new segment, whose files are on disk */
+    public SegmentSwap(LogState log, LogFlusher flusher, LogReader reader, SegmentFacts written) {
+        this.log = log;
+        this.flusher = flusher;
+        this.reader = reader;
+        this.written = written;
+    }
+
+    /**
+     * Replaces {@code count} segments, from the one with the same base offset on.
+     *
+     * @return the shortage that has prevented it. The old segments then stay in use, and the new one is deleted
+     */
+    public Optional<ShortageException> replace(int count, long nowMs) throws IOException {
+        int first = log.segments.floor(written.baseOffset());
+        List<LogSegment> old = IntStream.range(first, first + count)
+                .mapToObj(log.segments::get)
+                .toList();
+        try {
+            flusher.leaveJournal(old.getLast().baseOffset());
+            log.ownFiles.beforeSwap(old, written);
+            rename(Stage.CLEANED, Stage.SWAP);
+        } catch (ShortageException shortage) {
+            // These go before the .cleaned files, without which a restart would take them for complete.
+            delete(Stage.SWAP);
+            discard();
+            log.ownFiles.afterChange();
+            return Optional.of(shortage);
+        }
+        finish(first, old, nowMs);
+        return Optional.empty();
+    }
+
+    /** Deletes the new segment. */
+    public void discard() throws IOException {
+        delete(Stage.CLEANED);
+    }
+
+    private void finish(int first, List<LogSegment> old, long nowMs) throws IOException {
+        List<Path> deleted = new ArrayList<>();
+        for (LogSegment segment : old) {
+            deleted.addAll(segment.markDeleted());
+            if (segment.baseOffset() != written.baseOffset()) {
+                deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
+            }
+        }
+        log.environment
+                .deletions()
+                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
+        rename(Stage.SWAP, Stage.LIVE);
+        LogSegment replacement = new LogSegment(
+                log.environment.files(), log.folder, written, old.getLast().createdMs(), 0);
+        log.segments.replace(first, old.size(), replacement);
+        log.noteNamesChanged();
+        reader.forget();
+        log.ownFiles.afterChange();
+    }
+
+    private void rename(Stage from, Stage to) throws IOException {
+        for (Kind kind : FILES) {
+            if (kind != Kind.TRANSACTION_INDEX || written.abortedEntries() > 0) {
+                log.withRoom(() -> log.environment.disk().rename(path(kind, from), path(kind, to)));
+            }
+        }
+    }
+
+    private void delete(Stage stage) throws IOException {
+        for (Kind kind : FILES) {
+            log.environment.disk().delete(path(kind, stage));
+        }
+    }
+
+    private Path path(Kind kind, Stage stage) {
+        return log.folder.resolve(SegmentFileName.of(written.baseOffset(), kind, stage));
+    }
+}
