@@ -57,6 +57,11 @@ public interface Disk {
     /** The space of the volume that {@code folder} is on. */
     Space space(Path folder) throws IOException;
 
+    /** An id that folders share if they are on one file system. A folder whose file system is unknown has its own. */
+    default String volumeOf(Path folder) {
+        return folder.toString();
+    }
+
     /**
      * Locks {@code file}, which is created if it is missing. Empty when the lock is held already, by this process or
      * another one. Closing the result releases the lock.

@@ -87,6 +87,11 @@ public final class DiskWithSpare implements Disk {
     }
 
     @Override
+    public String volumeOf(Path folder) {
+        return disk.volumeOf(folder);
+    }
+
+    @Override
     public Space space(Path folder) throws IOException {
         return disk.space(folder);
     }

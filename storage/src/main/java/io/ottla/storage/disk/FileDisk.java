@@ -185,6 +185,18 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public String volumeOf(Path folder) {
+        try {
+            return String.valueOf(
+                    WINDOWS
+                            ? Files.getFileStore(folder).getAttribute("volume:vsn")
+                            : Files.getAttribute(folder, "unix:dev"));
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return folder.toString();
+        }
+    }
+
+    @Override
     public Optional<String> cacheId(Path file) throws IOException {
         Path bootId = Path.of("/proc/sys/kernel/random/boot_id");
         if (WINDOWS || !Files.isReadable(bootId)) {

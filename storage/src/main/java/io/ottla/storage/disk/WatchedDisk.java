@@ -103,6 +103,13 @@ public final class WatchedDisk implements Disk {
     }
 
     @Override
+    public String volumeOf(Path folder) {
+        try (Caller unused = enter(folder)) {
+            return disk.volumeOf(folder);
+        }
+    }
+
+    @Override
     public Space space(Path folder) throws IOException {
         try (Caller unused = enter(folder)) {
             return disk.space(folder);

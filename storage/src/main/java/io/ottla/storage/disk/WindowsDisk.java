@@ -127,6 +127,11 @@ public final class WindowsDisk implements Disk {
     }
 
     @Override
+    public String volumeOf(Path folder) {
+        return disk.volumeOf(folder);
+    }
+
+    @Override
     public Space space(Path folder) throws IOException {
         return disk.space(stored(folder));
     }

@@ -2,6 +2,7 @@ package io.ottla.storage.log.environment;
 
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.segment.FilePool;
@@ -30,6 +31,7 @@ public final class LogEnvironment {
     private final Map<Path, SpaceGauge> gauges = new HashMap<>();
 
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
+    private DiskJobs jobs;
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
 
@@ -57,6 +59,7 @@ public final class LogEnvironment {
         this.deletions = deletions;
         this.random = random;
         this.reserve = reserve;
+        this.jobs = new DiskJobs(files.disk(), reserve);
         this.cacheClock = new CacheClock(cachedBytes);
     }
 
@@ -104,6 +107,15 @@ public final class LogEnvironment {
 
     public Optional<Journal> journalOf(Path logDir) {
         return journals.apply(logDir);
+    }
+
+    /** Makes the logs share the disks' budgets with those of other threads. */
+    public void useJobs(DiskJobs ofNode) {
+        jobs = ofNode;
+    }
+
+    public DiskJobs jobs() {
+        return jobs;
     }
 
     public AppendMemory appends() {

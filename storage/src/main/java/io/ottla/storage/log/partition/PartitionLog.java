@@ -2,6 +2,8 @@ package io.ottla.storage.log.partition;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
@@ -142,6 +144,11 @@ public final class PartitionLog {
     /** Tells if the data folder has room. Check this before staging records of clients or coordinators. */
     public SpaceGauge space() {
         return log.space;
+    }
+
+    /** Opens background work on this log in the budget of its disk. The caller must close it. */
+    public DiskJob openJob(JobKind kind) {
+        return log.environment.jobs().open(kind, log.partition, log.logDir());
     }
 
     public LogEpochs epochs() {

@@ -308,6 +308,11 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public String volumeOf(Path folder) {
+        return "simulated";
+    }
+
+    @Override
     public Space space(Path folder) {
         long totalBytes = volumeBytes == Long.MAX_VALUE ? capacityBytes : volumeBytes;
         return new Space(totalBytes, Math.min(totalBytes, capacityBytes) - root.sizeBytes());

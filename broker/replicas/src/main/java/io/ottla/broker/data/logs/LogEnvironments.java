@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.segment.FilePool;
@@ -17,6 +18,7 @@ public final class LogEnvironments {
     private final LogDirs dirs;
     private final RandomGenerator random;
     private final StateBudget budget;
+    private final DiskJobs jobs;
     private final int openFilesOfShard;
     private final long pageCacheOfShard;
 
@@ -34,6 +36,7 @@ public final class LogEnvironments {
             StateBudget budget) {
         this.budget = budget;
         this.dirs = dirs;
+        this.jobs = new DiskJobs(dirs.disk(), dirs.reserve());
         this.random = random;
         this.openFilesOfShard = Math.max(1, openFilesMax / shards);
         this.pageCacheOfShard = pageCacheBytes / shards;
@@ -43,6 +46,7 @@ public final class LogEnvironments {
     LogEnvironment ofShard() {
         LogEnvironment environment = create(openFilesOfShard);
         environment.useJournals(dirs.journals()::of);
+        environment.useJobs(jobs);
         return environment;
     }
 

@@ -2,7 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.partition.DiskWork;
-import io.ottla.storage.compaction.IoBudget;
+import io.ottla.storage.job.IoBudget;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;

@@ -1,4 +1,4 @@
-package io.ottla.storage.compaction;
+package io.ottla.storage.job;
 
 /**
  * Limits the rate at which one thread reads and writes, by telling that thread how long to pause after each operation.

@@ -1,0 +1,180 @@
+package io.ottla.storage.job;
+
+import io.ottla.storage.TopicPartition;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One piece of background work on a log. Its owner asks {@link #mayRun} before each step, and reports the step with
+ * {@link #done}. One thread at a time owns it, and passes the times of one steady clock. Others only read it.
+ *
+ * <pre>
+ *   waiting ──mayRun: the rest of the job fits────────────► running, with a reservation
+ *   running ──mayRun: it no longer fits, or has stalled───► waiting
+ *   running ──waitFor─────────────────────────────────────► waiting
+ * </pre>
+ */
+public final class DiskJob {
+    /** A job without progress for so long loses its reservation, but may go on trying. */
+    private static final long STALL_MS = 30_000;
+
+    private static final long NANOS_PER_MS = 1_000_000;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final DiskJobs jobs;
+    private final DiskBudget budget;
+    private final JobKind kind;
+    private final TopicPartition partition;
+    private final Path logDir;
+    private final IoBudget pace = new IoBudget();
+    private final AtomicLong doneBytes = new AtomicLong();
+
+    private volatile long roomBytes;
+    private volatile long totalBytes;
+    private volatile String waitsFor = "its turn";
+    private long stallsAtMs = NEVER;
+    private boolean isRunning;
+    private boolean isClosed;
+
+    DiskJob(DiskJobs jobs, DiskBudget budget, JobKind kind, TopicPartition partition, Path logDir) {
+        this.jobs = jobs;
+        this.budget = budget;
+        this.kind = kind;
+        this.partition = partition;
+        this.logDir = logDir;
+    }
+
+    /**
+     * Sets or corrects the size of the whole job, including the part that is done.
+     *
+     * @param roomBytes the room that its new files take. Each byte that is done counts as written
+     */
+    public void needs(long roomBytes, long totalBytes) {
+        this.roomBytes = roomBytes;
+        this.totalBytes = totalBytes;
+    }
+
+    /** Reserves memory, and room for the rest of the job. After false, the job holds nothing; ask again later. */
+    public boolean mayRun(long steadyMs) {
+        if (isClosed) {
+            return false;
+        }
+        if (!isRunning) {
+            isRunning = true;
+            budget.enter(this);
+        }
+        Optional<String> lack = lack();
+        if (lack.isPresent()) {
+            waitFor(lack.get());
+        } else if (steadyMs >= stallsAtMs) {
+            release("its next records");
+        } else {
+            stallsAtMs = stallsAtMs == NEVER ? steadyMs + STALL_MS : stallsAtMs;
+            waitsFor = "";
+        }
+        return lack.isEmpty();
+    }
+
+    private Optional<String> lack() {
+        List<DiskJob> ahead = budget.aheadOf(this);
+        if (ahead.stream().filter(other -> other.kind == kind).count() >= kind.runningMax()) {
+            return Optional.of("its turn");
+        }
+        // A compaction learns only by trying how little remains of a segment.
+        long neededBytes = kind == JobKind.COMPACTION ? 1 : reservedBytes();
+        if (neededBytes == 0) {
+            return Optional.empty();
+        }
+        long freeBytes = jobs.freeBytes(kind, logDir);
+        if (neededBytes > freeBytes) {
+            return Optional.of(Math.ceilDiv(neededBytes - freeBytes, 1 << 20) + " MiB more room");
+        }
+        return neededBytes <= freeBytes - reservedBy(ahead)
+                ? Optional.empty()
+                : ahead.stream()
+                        .max(Comparator.comparingLong(DiskJob::reservedBytes))
+                        .map(other -> "the room that " + other + " has reserved");
+    }
+
+    /** The room that the job may take now. */
+    public long availableBytes() {
+        long reservedBytes = reservedBy(budget.aheadOf(this));
+        return jobs.freeBytes(kind, logDir) - reservedBytes;
+    }
+
+    private static long reservedBy(List<DiskJob> ahead) {
+        return ahead.stream().mapToLong(DiskJob::reservedBytes).sum();
+    }
+
+    private long reservedBytes() {
+        return Math.max(0, roomBytes - heldBytes());
+    }
+
+    /** A compaction needs its room again for each segment. */
+    private long heldBytes() {
+        return kind == JobKind.COMPACTION ? 0 : Math.min(roomBytes, doneBytes.get());
+    }
+
+    /** Counts a step. Returns the pause before the next one, in milliseconds. */
+    public long done(long bytes, long steadyMs) {
+        doneBytes.addAndGet(bytes);
+        long pauseMs = pace.pauseNanos(bytes, bytesPerSecond(), steadyMs * NANOS_PER_MS) / NANOS_PER_MS;
+        stallsAtMs = bytes > 0 ? steadyMs + pauseMs + STALL_MS : stallsAtMs;
+        return pauseMs;
+    }
+
+    /** Sets the progress, for work that begins anew, goes on after a restart, or keeps {@link #bytesPerSecond} itself. */
+    public void reached(long bytes) {
+        if (doneBytes.getAndSet(bytes) != bytes) {
+            stallsAtMs = NEVER;
+        }
+    }
+
+    /** The rate that the job may have now. */
+    public double bytesPerSecond() {
+        return jobs.bytesPerSecondOf(this);
+    }
+
+    /**
+     * Gives the reservation back until the next {@link #mayRun}.
+     *
+     * @param reason completes "waits for", such as "a leader"
+     */
+    public void waitFor(String reason) {
+        release(reason);
+        stallsAtMs = NEVER;
+    }
+
+    private void release(String reason) {
+        waitsFor = reason;
+        if (isRunning) {
+            isRunning = false;
+            budget.leave(this);
+        }
+    }
+
+    /** Ends the job, done or not. Further calls do nothing. */
+    public void close() {
+        isClosed = true;
+        jobs.closed(this);
+        release("");
+    }
+
+    JobKind kind() {
+        return kind;
+    }
+
+    JobReport report() {
+        long done = doneBytes.get();
+        return new JobReport(kind, partition, logDir, done, Math.max(done, totalBytes), heldBytes(), waitsFor);
+    }
+
+    @Override
+    public String toString() {
+        return "the " + kind.name().toLowerCase(Locale.ROOT) + " of " + partition;
+    }
+}

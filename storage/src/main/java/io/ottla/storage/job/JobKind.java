@@ -1,0 +1,32 @@
+package io.ottla.storage.job;
+
+/** The kinds of background work, in the order in which they get room. */
+public enum JobKind {
+    /** Replaces a damaged range. It comes first, since a damaged log is not compacted. */
+    REPAIR(4),
+    /** Its memory follows the {@code log.cleaner} settings, which also limit how many run. */
+    COMPACTION(Integer.MAX_VALUE),
+    /** Copies a log anew from its leader. */
+    COPY(16),
+    /** Copies a log to another data folder. The job belongs to the target. */
+    MOVE(8),
+    /** Reads a log before a reassignment removes other replicas. */
+    CHECK(8),
+    SCRUB(1);
+
+    private final int runningMax;
+
+    JobKind(int runningMax) {
+        this.runningMax = runningMax;
+    }
+
+    /** The kind's share of a disk's memory. Each running job holds one piece of about 1 MiB. */
+    int runningMax() {
+        return runningMax;
+    }
+
+    /** True if the job may use the disk's reserve, since a full disk may depend on it to get room. */
+    boolean mayUseReserve() {
+        return this == REPAIR || this == COMPACTION;
+    }
+}
