@@ -34,6 +34,11 @@ public final class Account {
         return budget.fits(moreBytes);
     }
 
+    /** True if all owners of this kind together take over an eighth of the budget. They should then save memory. */
+    public boolean isKindLarge() {
+        return budget.usedBytes(kind) > budget.limitBytes() / 8;
+    }
+
     /** See {@link StateBudget#refusal}. */
     public String refusal() {
         return budget.refusal(kind);

@@ -2,25 +2,23 @@ package io.ottla.storage.compaction;
 
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.wire.batch.RecordBatch;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Tells which batches are the last ones of their producers. Compaction may remove the records of such a batch, but
  * keeps its header. Recovery needs the producer's epoch and sequence from this header. Immutable.
  */
 public final class LastRecords {
-    private final Map<Long, ProducerSnapshot.Entry> producers = new HashMap<>();
+    private final ProducerSnapshot producers;
 
     public LastRecords(ProducerSnapshot snapshot) {
-        snapshot.entries().forEach(entry -> producers.put(entry.producerId(), entry));
+        producers = snapshot;
     }
 
     boolean include(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return false;
         }
-        ProducerSnapshot.Entry producer = producers.get(batch.producerId());
+        ProducerSnapshot.Entry producer = producers.find(batch.producerId()).orElse(null);
         if (producer == null) {
             return false;
         }

@@ -20,9 +20,19 @@ public final class AtomicFile {
 
     /** The first half of {@link #replace}, which takes the space. The file keeps its old content. */
     public static void prepare(Disk disk, Path file, ByteBuffer content) throws IOException {
+        prepareBy(disk, file, target -> target.write(0, content));
+    }
+
+    /** Writes the content of an empty file. */
+    public interface Content {
+        void writeTo(DiskFile file) throws IOException;
+    }
+
+    /** Does the same as {@link #prepare} for content that is written in pieces. */
+    public static void prepareBy(Disk disk, Path file, Content content) throws IOException {
         try (DiskFile target = disk.open(unfinished(file), Disk.Mode.CREATE)) {
             target.truncate(0);
-            target.write(0, content);
+            content.writeTo(target);
             target.force();
         } catch (ShortageException shortage) {
             // The unfinished file would only take up space.

@@ -30,7 +30,7 @@ public record LogPast(long logStartOffset, long endOffset, List<EpochEntry> epoc
 
     /** The size of the files that a log writes for it. */
     public int sizeBytes() {
-        return producers.encode().remaining()
+        return Math.toIntExact(producers.sizeBytes())
                 + LeaderEpochCheckpoint.encode(epochs).remaining();
     }
 }

@@ -3,9 +3,8 @@ package io.ottla.storage.producer;
 import io.ottla.storage.producer.ProducerSnapshot.Entry;
 import io.ottla.wire.batch.Sequence;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The last batches of a few expired producers of a partition. They tell a producer that goes on after a long pause from
@@ -35,26 +34,38 @@ public record ExpiredProducers(List<Entry> entries) {
             return this;
         }
         Entry last = expired.toSnapshot();
-        List<Entry> kept = new ArrayList<>(entries);
-        kept.removeIf(entry -> entry.producerId() == last.producerId());
-        kept.add(new Entry(
-                last.producerId(),
-                last.epoch(),
-                last.lastSequence(),
-                last.lastOffset(),
-                last.offsetDelta(),
-                TIMESTAMP_MS,
-                -1,
-                -1));
-        kept.sort(Comparator.comparingLong(Entry::producerId));
-        if (kept.size() > ENTRIES_MAX) {
-            kept.remove(IntStream.range(0, ENTRIES_MAX)
-                    .filter(index ->
-                            standsFor(kept.get(index + 1), kept.get(index).producerId()))
-                    .findFirst()
-                    .orElse(0));
+        List<Entry> kept = new ArrayList<>(entries.size() + 1);
+        int place = 0;
+        for (Entry entry : entries) {
+            if (entry.producerId() != last.producerId()) {
+                kept.add(entry);
+            }
+            place += entry.producerId() < last.producerId() ? 1 : 0;
         }
-        return new ExpiredProducers(List.copyOf(kept));
+        kept.add(
+                place,
+                new Entry(
+                        last.producerId(),
+                        last.epoch(),
+                        last.lastSequence(),
+                        last.lastOffset(),
+                        last.offsetDelta(),
+                        TIMESTAMP_MS,
+                        -1,
+                        -1));
+        if (kept.size() > ENTRIES_MAX) {
+            kept.remove(leastTelling(kept));
+        }
+        return new ExpiredProducers(Collections.unmodifiableList(kept));
+    }
+
+    private static int leastTelling(List<Entry> sorted) {
+        for (int index = 0; index < ENTRIES_MAX; index++) {
+            if (standsFor(sorted.get(index + 1), sorted.get(index).producerId())) {
+                return index;
+            }
+        }
+        return 0;
     }
 
     /** True if this batch may be the next one of an expired producer. */

@@ -1,8 +1,11 @@
 package io.ottla.storage.producer;
 
+import io.ottla.storage.disk.DiskFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,9 +35,11 @@ public record ProducerSnapshot(List<Entry> entries, ExpiredProducers expired) {
     private static final int COUNT_AT = 6;
     private static final int ENTRIES_AT = 10;
     private static final int ENTRY_SIZE = 46;
+    /** A file is read and written in pieces of so many entries, since it may be larger than the free heap. */
+    private static final int ENTRIES_OF_PIECE = 4_096;
 
     public ProducerSnapshot {
-        entries = List.copyOf(entries);
+        entries = entries instanceof PackedEntries ? entries : List.copyOf(entries);
     }
 
     public ProducerSnapshot(List<Entry> entries) {
@@ -61,63 +66,145 @@ public record ProducerSnapshot(List<Entry> entries, ExpiredProducers expired) {
         }
     }
 
-    /** The content of the file. */
-    public ByteBuffer encode() {
-        List<Entry> all = new ArrayList<>(expired.entries());
-        all.addAll(entries);
-        ByteBuffer file = ByteBuffer.allocate(ENTRIES_AT + all.size() * ENTRY_SIZE);
-        file.putShort(VERSION).putInt(0).putInt(all.size());
-        for (Entry entry : all) {
-            file.putLong(entry.producerId)
-                    .putShort(entry.epoch)
-                    .putInt(entry.lastSequence)
-                    .putLong(entry.lastOffset)
-                    .putInt(entry.offsetDelta)
-                    .putLong(entry.timestampMs)
-                    .putInt(entry.coordinatorEpoch)
-                    .putLong(entry.transactionFirstOffset);
-        }
-        file.flip();
-        return file.putInt(CRC_AT, crc(file));
+    /** Fills a buffer from a position of a file, or writes it there. */
+    private interface Transfer<E extends Exception> {
+        void at(long position, ByteBuffer piece) throws E;
     }
 
-    /** Reads the content of a file, from the buffer's position to its limit. */
-    public static ProducerSnapshot decode(ByteBuffer content) throws Corrupt {
-        ByteBuffer file = content.slice();
-        if (file.limit() < ENTRIES_AT) {
-            throw new Corrupt("it has only " + file.limit() + " bytes");
+    /** The number of producers in a file of this size. */
+    public static long countIn(long fileBytes) {
+        return Math.max(0, fileBytes - ENTRIES_AT) / ENTRY_SIZE;
+    }
+
+    public Optional<Entry> find(long producerId) {
+        return entries instanceof PackedEntries packed
+                ? packed.find(producerId)
+                : entries.stream()
+                        .filter(entry -> entry.producerId == producerId)
+                        .findAny();
+    }
+
+    /** The content of the file. */
+    public ByteBuffer encode() {
+        ByteBuffer file = ByteBuffer.allocate(Math.toIntExact(sizeBytes()));
+        write((position, piece) -> file.put((int) position, piece, 0, piece.limit()));
+        return file;
+    }
+
+    /** Writes the snapshot into an empty file. */
+    public void writeTo(DiskFile file) throws IOException {
+        write((position, piece) -> file.write(position, piece));
+    }
+
+    /** The size of the file. */
+    public long sizeBytes() {
+        return ENTRIES_AT + (long) count() * ENTRY_SIZE;
+    }
+
+    private int count() {
+        return expired.entries().size() + entries.size();
+    }
+
+    private <E extends Exception> void write(Transfer<E> file) throws E {
+        ByteBuffer piece = ByteBuffer.allocate(ENTRIES_AT + Math.min(count(), ENTRIES_OF_PIECE) * ENTRY_SIZE);
+        piece.putShort(VERSION).putInt(0).putInt(count());
+        CRC32C crc = new CRC32C();
+        crc.update(piece.array(), COUNT_AT, Integer.BYTES);
+        long position = 0;
+        for (List<Entry> part : List.of(expired.entries(), entries)) {
+            for (Entry entry : part) {
+                if (piece.remaining() < ENTRY_SIZE) {
+                    file.at(position, piece.flip());
+                    position += piece.limit();
+                    piece.clear();
+                }
+                put(entry, piece);
+                crc.update(piece.array(), piece.position() - ENTRY_SIZE, ENTRY_SIZE);
+            }
         }
-        short version = file.getShort(0);
+        if (position == 0) {
+            piece.putInt(CRC_AT, (int) crc.getValue());
+        } else {
+            file.at(CRC_AT, ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) crc.getValue()));
+        }
+        file.at(position, piece.flip());
+    }
+
+    private static void put(Entry entry, ByteBuffer out) {
+        out.putLong(entry.producerId)
+                .putShort(entry.epoch)
+                .putInt(entry.lastSequence)
+                .putLong(entry.lastOffset)
+                .putInt(entry.offsetDelta)
+                .putLong(entry.timestampMs)
+                .putInt(entry.coordinatorEpoch)
+                .putLong(entry.transactionFirstOffset);
+    }
+
+    /** Reads the content of a file, from the buffer's position to its limit. The entries are then sorted by id. */
+    public static ProducerSnapshot decode(ByteBuffer content) throws Corrupt {
+        return read(
+                content.remaining(),
+                (position, piece) -> piece.put(content.slice(content.position() + (int) position, piece.remaining())));
+    }
+
+    /** Does the same as {@link #decode} for an open file. */
+    public static ProducerSnapshot readFrom(DiskFile file) throws IOException, Corrupt {
+        return read(file.size(), file::read);
+    }
+
+    private static <E extends Exception> ProducerSnapshot read(long sizeBytes, Transfer<E> file) throws E, Corrupt {
+        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(sizeBytes, ENTRIES_AT + ENTRIES_OF_PIECE * ENTRY_SIZE));
+        file.at(0, piece);
+        checkHeader(piece, sizeBytes);
+        int storedCrc = piece.getInt(CRC_AT);
+        CRC32C crc = new CRC32C();
+        crc.update(piece.position(COUNT_AT));
+        piece.position(ENTRIES_AT);
+        List<Entry> expired = new ArrayList<>();
+        PackedProducers.Builder others = new PackedProducers.Builder();
+        boolean isExpired = true;
+        for (long position = ENTRIES_AT; position < sizeBytes; position += ENTRY_SIZE) {
+            if (!piece.hasRemaining()) {
+                file.at(position, piece.clear().limit((int)
+                        Math.min(sizeBytes - position, ENTRIES_OF_PIECE * (long) ENTRY_SIZE)));
+                crc.update(piece.rewind().duplicate());
+            }
+            Entry entry = new Entry(
+                    piece.getLong(),
+                    piece.getShort(),
+                    piece.getInt(),
+                    piece.getLong(),
+                    piece.getInt(),
+                    piece.getLong(),
+                    piece.getInt(),
+                    piece.getLong());
+            isExpired &= ExpiredProducers.owns(entry);
+            if (isExpired) {
+                expired.add(entry);
+            } else {
+                others.add(entry);
+            }
+        }
+        if ((int) crc.getValue() != storedCrc) {
+            throw new Corrupt("its CRC is wrong");
+        }
+        return new ProducerSnapshot(
+                PackedEntries.of(others),
+                expired.isEmpty() ? ExpiredProducers.NONE : new ExpiredProducers(List.copyOf(expired)));
+    }
+
+    private static void checkHeader(ByteBuffer header, long sizeBytes) throws Corrupt {
+        if (sizeBytes < ENTRIES_AT) {
+            throw new Corrupt("it has only " + sizeBytes + " bytes");
+        }
+        short version = header.getShort(0);
         if (version != VERSION) {
             throw new Corrupt("its version " + version + " is not supported");
         }
-        int count = file.getInt(COUNT_AT);
-        if (count < 0 || (long) count * ENTRY_SIZE != file.limit() - ENTRIES_AT) {
-            throw new Corrupt("it should have " + count + " entries, which do not fit its " + file.limit() + " bytes");
+        int count = header.getInt(COUNT_AT);
+        if (count < 0 || (long) count * ENTRY_SIZE != sizeBytes - ENTRIES_AT) {
+            throw new Corrupt("it should have " + count + " entries, which do not fit its " + sizeBytes + " bytes");
         }
-        if (crc(file) != file.getInt(CRC_AT)) {
-            throw new Corrupt("its CRC is wrong");
-        }
-        file.position(ENTRIES_AT);
-        List<Entry> entries = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            entries.add(new Entry(
-                    file.getLong(),
-                    file.getShort(),
-                    file.getInt(),
-                    file.getLong(),
-                    file.getInt(),
-                    file.getLong(),
-                    file.getInt(),
-                    file.getLong()));
-        }
-        List<Entry> expired = entries.stream().takeWhile(ExpiredProducers::owns).toList();
-        return new ProducerSnapshot(entries.subList(expired.size(), count), new ExpiredProducers(expired));
-    }
-
-    private static int crc(ByteBuffer file) {
-        CRC32C crc = new CRC32C();
-        crc.update(file.slice(COUNT_AT, file.limit() - COUNT_AT));
-        return (int) crc.getValue();
     }
 }

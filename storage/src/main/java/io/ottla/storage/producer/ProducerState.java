@@ -2,6 +2,8 @@ package io.ottla.storage.producer;
 
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.Sequence;
+import io.ottla.wire.io.Varint;
+import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
@@ -11,6 +13,7 @@ import java.util.OptionalLong;
  */
 final class ProducerState {
     static final int WINDOW = 5;
+    static final int PACKED_BYTES_MAX = 29 + 30 * WINDOW;
 
     private static final long NONE = -1;
 
@@ -43,6 +46,45 @@ final class ProducerState {
             state.remember(new AppendedBatch(
                     entry.lastSequence(), entry.lastOffset(), entry.offsetDelta(), entry.timestampMs()));
             state.isRestored = true;
+        }
+        return state;
+    }
+
+    /** Appends all but the id in at most {@value #PACKED_BYTES_MAX} bytes. The format is used only in memory. */
+    void pack(ByteBuffer out) {
+        out.put((byte) (batches << 2 | (isRestored ? 2 : 0) | (hasOnlyMarkers ? 1 : 0)));
+        Varint.write(out, epoch);
+        Varint.write(out, coordinatorEpoch);
+        Varint.writeLong(out, lastTimestampMs);
+        Varint.writeLong(out, transactionFirstOffset);
+        long previousOffset = 0;
+        for (int i = 0; i < batches; i++) {
+            AppendedBatch batch = window[i];
+            Varint.write(out, batch.lastSequence());
+            Varint.writeLong(out, batch.lastOffset() - previousOffset);
+            Varint.write(out, batch.offsetDelta());
+            Varint.writeLong(out, lastTimestampMs - batch.timestampMs());
+            previousOffset = batch.lastOffset();
+        }
+    }
+
+    /** Reads what {@link #pack} has written. */
+    static ProducerState unpack(long producerId, ByteBuffer in) {
+        ProducerState state = new ProducerState(producerId);
+        int flags = in.get();
+        state.batches = flags >> 2;
+        state.isRestored = (flags & 2) != 0;
+        state.hasOnlyMarkers = (flags & 1) != 0;
+        state.epoch = (short) Varint.read(in);
+        state.coordinatorEpoch = Varint.read(in);
+        state.lastTimestampMs = Varint.readLong(in);
+        state.transactionFirstOffset = Varint.readLong(in);
+        long lastOffset = 0;
+        for (int i = 0; i < state.batches; i++) {
+            int lastSequence = Varint.read(in);
+            lastOffset += Varint.readLong(in);
+            state.window[i] = new AppendedBatch(
+                    lastSequence, lastOffset, Varint.read(in), state.lastTimestampMs - Varint.readLong(in));
         }
         return state;
     }

@@ -6,14 +6,9 @@ import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * The producers of one partition. Owned by the partition's thread.
@@ -25,14 +20,12 @@ import java.util.stream.Stream;
  * without a producer, call {@link #advanceTo}.
  */
 public final class ProducerStateTable {
-    /** The heap of a producer with all its remembered batches. One that waits for its verification takes less. */
-    private static final int PRODUCER_BYTES = 384;
-    /** A table that is read from the log is thinned out whenever it has grown by this many producers and an eighth. */
-    private static final int THINNED_FROM = 256;
+    /** The heap of a new producer. One that waits for its verification takes less. */
+    private static final int PRODUCER_BYTES = ProducerMap.ACTIVE_BYTES;
 
     private final TopicPartition partition;
-    /** Created for the first producer, since most partitions of a large broker are idle. */
-    private Map<Long, ProducerState> producers = Collections.emptyMap();
+    private final ProducerMap producers = new ProducerMap();
+    private final ProducerExpiry expiry = new ProducerExpiry(producers);
 
     private final TransactionTable transactions = new TransactionTable();
     private final VerificationTable verifications = new VerificationTable();
@@ -40,11 +33,6 @@ public final class ProducerStateTable {
     private ProducerSettings settings;
     private long endOffset;
     private CopiedPast copied = CopiedPast.NONE;
-
-    private ExpiredProducers expired = ExpiredProducers.NONE;
-    private int thinnedAt = THINNED_FROM;
-    /** The {@link #endOffset} when the table was last thinned out. */
-    private long thinnedOffset;
 
     /** Null unless the partition is online. */
     private Account account;
@@ -75,8 +63,13 @@ public final class ProducerStateTable {
         }
     }
 
-    private long heapBytes() {
-        return PRODUCER_BYTES * ((long) producers.size() + verifications.size());
+    /** What the table takes of a budget. */
+    public long heapBytes() {
+        return producers.heapBytes() + (long) PRODUCER_BYTES * verifications.size();
+    }
+
+    private boolean isCrowded() {
+        return account != null && account.isKindLarge();
     }
 
     private void count() {
@@ -180,7 +173,7 @@ public final class ProducerStateTable {
         if (known == null
                 && account != null
                 && !account.fits(PRODUCER_BYTES)
-                && isDispensable(producers.get(append.producerId()))) {
+                && ProducerExpiry.isDispensable(producers.get(append.producerId()), settings)) {
             // A marker cannot be refused, so its producer is forgotten.
             producers.remove(append.producerId());
         }
@@ -201,29 +194,9 @@ public final class ProducerStateTable {
         return known != null && known.isContinuedBy(records);
     }
 
-    /**
-     * Keeps a table small while it is read from the log. A segment may have many more producers than its broker ever
-     * knew at once: those that have expired, and those of which it has only markers. The latest writers stay, since
-     * they may still repeat a batch with an old timestamp.
-     */
-    public void thinOut(long nowMs) {
-        if (producers.size() >= thinnedAt) {
-            producers
-                    .values()
-                    .removeIf(state ->
-                            isDispensable(state) || (state.lastOffset() < thinnedOffset && expire(state, nowMs)));
-            thinnedAt = producers.size() + producers.size() / 8 + THINNED_FROM;
-            thinnedOffset = endOffset;
-        }
-    }
-
-    /** True for a producer without records here, if its coordinator is asked before a write and so fences it. */
-    private boolean isDispensable(ProducerState state) {
-        return state.hasOnlyMarkers() && settings.verifyTransactions();
-    }
-
     private Optional<CompletedTransaction> update(ProducerAppend append) {
-        ProducerState state = known(append.producerId());
+        producers.packIfDue(isCrowded());
+        ProducerState state = producers.edit(append.producerId());
         if (append instanceof ProducerAppend.Records records) {
             if (records.transactional()) {
                 verifications.recordsAppended(records.producerId());
@@ -252,11 +225,6 @@ public final class ProducerStateTable {
             apply(new ProducerAppend.Marker(
                     producerId, known.epoch(), known.coordinatorEpoch(), commit, offset, known.lastTimestampMs()));
         }
-    }
-
-    private ProducerState known(long producerId) {
-        producers = producers.isEmpty() ? new HashMap<>() : producers;
-        return producers.computeIfAbsent(producerId, ProducerState::new);
     }
 
     private boolean isUnverified(ProducerState known, ProducerAppend.Records records, long ticket) {
@@ -315,12 +283,13 @@ public final class ProducerStateTable {
      */
     public void takeOver(CopiedPast past, long uniqueIdsFrom) {
         copied = past;
-        producers
-                .values()
-                .removeIf(state -> state.producerId() < uniqueIdsFrom
+        producers.removeIf(
+                page -> page.hasMarker && page.firstId < uniqueIdsFrom,
+                state -> state.producerId() < uniqueIdsFrom
                         && state.hadMarker()
                         && !state.inTransaction()
-                        && state.lastOffset() < past.endOffset());
+                        && state.lastOffset() < past.endOffset(),
+                Integer.MAX_VALUE);
         count();
     }
 
@@ -375,29 +344,45 @@ public final class ProducerStateTable {
 
     /**
      * Forgets the producers that have written nothing for {@code producer.id.expiration.ms}, except those with an open
-     * transaction.
+     * transaction. One call forgets some thousands at most.
      */
     public void removeExpired(long nowMs) {
-        producers.values().removeIf(state -> expire(state, nowMs));
+        expiry.removeExpired(settings, nowMs);
         verifications.removeOlderThan(settings.producerIdExpirationMs(), nowMs);
         count();
     }
 
-    private boolean expire(ProducerState state, long nowMs) {
-        boolean isDue = !state.inTransaction() && nowMs - state.lastTimestampMs() >= settings.producerIdExpirationMs();
-        expired = isDue ? expired.with(state) : expired;
-        return isDue;
+    /** True if {@link #removeExpired} has more to do. */
+    public boolean hasExpired(long nowMs) {
+        return expiry.hasExpired(settings, nowMs);
+    }
+
+    /** Keeps the table small while it is read from the log. Call this after each batch. */
+    public void thinOut(long nowMs) {
+        expiry.thinOut(settings, endOffset, nowMs);
+    }
+
+    /** Keeps the table small while another log is copied. Call this after each batch, with its timestamp. */
+    public void thinOutCopy(long batchMs, long nowMs) {
+        expiry.thinOutCopy(settings, endOffset, batchMs, nowMs, isCrowded());
+        count();
+    }
+
+    /** Gives back the memory that a replay has needed. */
+    public void endReplay() {
+        producers.pack();
+        count();
     }
 
     public ExpiredProducers expired() {
-        return expired;
+        return expiry.expired();
     }
 
     // Snapshots and truncation.
 
     /** All producers as of {@link #endOffset}, sorted by id. */
     public ProducerSnapshot snapshot() {
-        return new ProducerSnapshot(sorted().map(ProducerState::toSnapshot).toList(), expired);
+        return new ProducerSnapshot(PackedEntries.of(producers.all()), expired());
     }
 
     /**
@@ -418,13 +403,15 @@ public final class ProducerStateTable {
 
     private void undo(UndoLog.Entry append) {
         // The producer may have expired since the append.
-        ProducerState undone = producers.remove(append.producerId());
+        ProducerState undone = producers.get(append.producerId());
         if (undone != null && undone.inTransaction()) {
             transactions.forget(undone.transactionFirstOffset().getAsLong());
         }
         ProducerState before = append.before();
-        if (before != null) {
-            producers.put(before.producerId(), before);
+        if (before == null) {
+            producers.remove(append.producerId());
+        } else {
+            producers.put(before);
             if (before.inTransaction()) {
                 transactions.reopen(
                         before.producerId(), before.transactionFirstOffset().getAsLong());
@@ -434,14 +421,7 @@ public final class ProducerStateTable {
 
     /** Forgets all producers, to read the log from {@code startOffset} on. */
     public void clear(long startOffset) {
-        producers = Collections.emptyMap();
-        expired = ExpiredProducers.NONE;
-        transactions.clear();
-        undoLog.restartAt(startOffset);
-        thinnedAt = THINNED_FROM;
-        thinnedOffset = startOffset;
-        endOffset = startOffset;
-        count();
+        restore(new ProducerSnapshot(List.of()), startOffset);
     }
 
     /**
@@ -449,15 +429,16 @@ public final class ProducerStateTable {
      * #removeExpired}, since a broker that starts has not checked its clock yet.
      */
     public void restore(ProducerSnapshot snapshot, long offset) {
-        clear(offset);
-        expired = snapshot.expired();
-        producers = snapshot.entries().isEmpty() ? producers : new HashMap<>();
-        for (ProducerSnapshot.Entry entry : snapshot.entries()) {
-            ProducerState state = ProducerState.restore(entry);
-            producers.put(state.producerId(), state);
-            state.transactionFirstOffset()
-                    .ifPresent(firstOffset -> transactions.begin(state.producerId(), firstOffset));
-        }
+        producers.replaceBy(PackedEntries.restore(snapshot.entries()));
+        expiry.restartAt(offset, snapshot.expired());
+        undoLog.restartAt(offset);
+        endOffset = offset;
+        transactions.clear();
+        producers
+                .all()
+                .statesIn(page -> page.hasOpenTransaction)
+                .forEach(state -> state.transactionFirstOffset()
+                        .ifPresent(firstOffset -> transactions.begin(state.producerId(), firstOffset)));
         count();
     }
 
@@ -465,7 +446,7 @@ public final class ProducerStateTable {
 
     /** All producers, sorted by id. */
     public List<ProducerView> producers() {
-        return sorted().map(ProducerState::toView).toList();
+        return producers.all().statesIn(page -> true).map(ProducerState::toView).toList();
     }
 
     /** The producers that have a transaction open. */
@@ -482,7 +463,8 @@ public final class ProducerStateTable {
 
     /** True if the table knows which sequence the producer has to send next. */
     public boolean knowsSequenceOf(long producerId) {
-        return producers.containsKey(producerId) && !copied.isOutdated(producers.get(producerId));
+        ProducerState known = producers.get(producerId);
+        return known != null && !copied.isOutdated(known);
     }
 
     public int producerCount() {
@@ -491,10 +473,6 @@ public final class ProducerStateTable {
 
     /** True if the table holds nothing that a truncation of the log could change. */
     public boolean isEmpty() {
-        return producers.isEmpty() && !transactions.hasUnreplicated();
-    }
-
-    private Stream<ProducerState> sorted() {
-        return producers.values().stream().sorted(Comparator.comparingLong(ProducerState::producerId));
+        return producers.size() == 0 && !transactions.hasUnreplicated();
     }
 }

@@ -12,6 +12,9 @@ import java.util.TreeMap;
  * replicated yet. Owned by one {@link ProducerStateTable}.
  */
 final class TransactionTable {
+    /** Half of this is more than the {@link UndoLog} can take back. */
+    static final int UNREPLICATED_MAX = 8_192;
+
     // The maps are created when needed, since most partitions never see a transaction.
 
     /** The producer id of each open transaction. The key is the transaction's first offset. */
@@ -33,9 +36,31 @@ final class TransactionTable {
         }
         unreplicated = unreplicated.isEmpty() ? new TreeMap<>() : unreplicated;
         unreplicated.put(firstOffset, marker.firstOffset());
+        if (unreplicated.size() > UNREPLICATED_MAX) {
+            mergeOlderHalf();
+        }
         long lastStableOffset = firstOpenOffset().orElse(marker.firstOffset() + 1);
         return new CompletedTransaction(
                 marker.producerId(), firstOffset, marker.firstOffset(), !marker.commit(), lastStableOffset);
+    }
+
+    /**
+     * Lets the transactions that ended first count as one. The high watermark stands still during a replay or a move, which
+     * may pass millions. The last stable offset can only be lower for it, until all their markers are replicated.
+     */
+    private void mergeOlderHalf() {
+        long[] markerOffsets = unreplicated.values().stream()
+                .mapToLong(Long::longValue)
+                .sorted()
+                .toArray();
+        long lastMarkerOffset = markerOffsets[markerOffsets.length / 2];
+        long firstOffset = unreplicated.entrySet().stream()
+                .filter(ended -> ended.getValue() <= lastMarkerOffset)
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+        settleBelow(lastMarkerOffset + 1);
+        unreplicated.put(firstOffset, lastMarkerOffset);
     }
 
     /** Takes back the beginning of the open transaction at {@code firstOffset}. */

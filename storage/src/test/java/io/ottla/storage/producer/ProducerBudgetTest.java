@@ -13,7 +13,7 @@ class ProducerBudgetTest {
     private static final long NEW_PRODUCER = 1_000_000;
     private static final ProducerSettings VERIFYING = new ProducerSettings(60_000, true);
 
-    private final StateBudget budget = new StateBudget(1 << 20, kind -> {});
+    private final StateBudget budget = new StateBudget(1 << 18, kind -> {});
     private final ProducerTestBed bed = counted();
 
     private ProducerTestBed counted() {

@@ -183,6 +183,9 @@ public final class LogAppender implements LogGuard.Staging {
         } else {
             log.producers.advanceTo(stagedEndOffset);
         }
+        if (request.origin().isCopy()) {
+            log.producers.thinOutCopy(maxTimestamp, request.nowMs());
+        }
         return new StageResult.Appended(
                 firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset());
     }

@@ -141,8 +141,7 @@ public final class LogTruncation implements LogGuard.Undo {
                     disk,
                     log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
                     LeaderEpochCheckpoint.encode(past.epochs()));
-            AtomicFile.prepare(
-                    disk, log.snapshots.path(past.endOffset()), past.producers().encode());
+            AtomicFile.prepareBy(disk, log.snapshots.path(past.endOffset()), past.producers()::writeTo);
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);
             throw shortage;

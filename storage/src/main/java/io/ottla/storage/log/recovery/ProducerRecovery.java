@@ -162,5 +162,6 @@ final class ProducerRecovery {
         }
         producers.advanceTo(logEndOffset);
         producers.logStartAdvanced(firstOffset);
+        producers.endReplay();
     }
 }

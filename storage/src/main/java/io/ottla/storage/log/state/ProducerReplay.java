@@ -56,6 +56,7 @@ public final class ProducerReplay implements BatchVisitor {
         }
         producers.advanceTo(endOffset);
         producers.logStartAdvanced(logStartOffset);
+        producers.endReplay();
     }
 
     @Override

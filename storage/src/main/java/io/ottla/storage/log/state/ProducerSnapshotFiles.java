@@ -12,7 +12,6 @@ import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +57,11 @@ public final class ProducerSnapshotFiles {
 
     /** True if the file at {@code offset} has exactly this state. */
     public boolean holds(long offset, ProducerSnapshot state) throws IOException {
-        return AtomicFile.read(disk, path(offset)).equals(Optional.of(state.encode()));
+        try {
+            return read(offset).equals(state);
+        } catch (ProducerSnapshot.Corrupt | NoSuchFileException unreadable) {
+            return false;
+        }
     }
 
     public Path path(long offset) {
@@ -79,14 +82,14 @@ public final class ProducerSnapshotFiles {
     private void writeFile(long offset, ProducerSnapshot snapshot) throws IOException {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.CREATE)) {
             file.truncate(0);
-            file.write(0, snapshot.encode());
+            snapshot.writeTo(file);
         }
     }
 
     /** Writes a snapshot and forces it to disk. A power failure cannot bring back an older snapshot at this offset. */
     public void replace(long offset, ProducerSnapshot snapshot) throws IOException {
-        AtomicFile.replace(disk, path(offset), snapshot.encode());
-        remember(offset);
+        AtomicFile.prepareBy(disk, path(offset), snapshot::writeTo);
+        commit(offset);
     }
 
     /** Puts a snapshot in place that was {@linkplain AtomicFile#prepare prepared}. */
@@ -142,9 +145,7 @@ public final class ProducerSnapshotFiles {
 
     private ProducerSnapshot read(long offset) throws IOException, ProducerSnapshot.Corrupt {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.READ)) {
-            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
-            file.read(0, content);
-            return ProducerSnapshot.decode(content.flip());
+            return ProducerSnapshot.readFrom(file);
         }
     }
 

@@ -9,6 +9,8 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.producer.ProducerSettings;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -130,6 +132,10 @@ final class Housekeeping {
     private void forgetProducers(Partition partition, ShardTurn turn) {
         partition.log().producers().configure(producerSettings.get());
         partition.log().producers().removeExpired(turn.expiryMs());
+        if (partition.log().producers().hasExpired(turn.expiryMs()) && !stopped) {
+            Queue<Partition> again = new ArrayDeque<>(List.of(partition));
+            turn.timers().at(turn.nowMs() + 1, nowMs -> inSteps(again, turn, this::forgetProducers));
+        }
     }
 
     private void report(OffsetCheckpoint checkpoint, ShardTurn turn) {
