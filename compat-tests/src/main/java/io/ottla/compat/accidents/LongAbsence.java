@@ -44,7 +44,12 @@ final class LongAbsence {
 
     static boolean prepare(ThreeNodes nodes) {
         for (int id = 1; id <= 3; id++) {
-            nodes.configure(id, nodes.node(id).settings().with("log.cleaner.backoff.ms", "200"));
+            nodes.configure(
+                    id,
+                    nodes.node(id)
+                            .settings()
+                            .with("log.cleaner.backoff.ms", "200")
+                            .with("ottla.tombstone.hold.ms", "0"));
         }
         return true;
     }

@@ -55,6 +55,7 @@ public record FeaturePolicy(SortedMap<String, FeatureRange> supported) {
         SortedMap<String, FeatureRange> features = new TreeMap<>(supported);
         features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
         features.put(BrokerRegistration.VERIFIES_FEATURE, new FeatureRange((short) 0, (short) 1));
+        features.put(BrokerRegistration.MARKS_FEATURE, new FeatureRange((short) 0, (short) 1));
         return features;
     }
 

@@ -50,6 +50,9 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #verifiesLogs}, in the same way. */
     public static final String VERIFIES_FEATURE = "ottla.verifies.logs";
 
+    /** The feature by which a broker says that it {@link #marksCompactions}, in the same way. */
+    public static final String MARKS_FEATURE = "ottla.marks.compactions";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -169,6 +172,11 @@ public record BrokerRegistration(
     /** Tells if the broker verifies and reports its log before a reassignment removes another replica. */
     public boolean verifiesLogs() {
         return heals() && features.containsKey(VERIFIES_FEATURE);
+    }
+
+    /** Tells if the broker stores up to where it has removed tombstones and markers from each log. */
+    public boolean marksCompactions() {
+        return features.containsKey(MARKS_FEATURE);
     }
 
     /** Tells if the broker sends two heartbeats a second, and asks to be fenced soon when they stop. */

@@ -39,6 +39,8 @@ final class BatchFilter {
      */
     private boolean keepsOldRecords;
 
+    private long removedOffset;
+
     /**
      * The limits of one compaction.
      *
@@ -46,7 +48,6 @@ final class BatchFilter {
      *     The map also lacks the keys of the part that earlier compactions have cleaned
      * @param highWatermark the end of the committed records. The batch that ends there stays, even without records. It
      *     may be the log's last batch, which shows where the log ends
-     * @param awaitedOffset a follower still has to copy the tombstones and markers from this offset on
      * @param horizonMs the delete horizon that this compaction gives to batches; {@link Moment#NEVER} to give none
      * @param unpackedBytesMax the largest unpacked size of a compressed batch. Larger batches stay unchanged
      */
@@ -54,7 +55,7 @@ final class BatchFilter {
             long mappedOffset,
             long highWatermark,
             long nowMs,
-            long awaitedOffset,
+            TombstoneHold hold,
             long horizonMs,
             int unpackedBytesMax) {}
 
@@ -88,13 +89,18 @@ final class BatchFilter {
         return batch.isControl() ? filterControl(batch, stillAborted) : filterRecords(batch);
     }
 
+    /** The offset after the last tombstone or marker that has expired so far; 0 if none has. */
+    long removedOffset() {
+        return removedOffset;
+    }
+
     /** From now on, none expires or gets a horizon. The records that they delete or abort may still be in the log. */
     void keepTombstonesAndMarkers() {
         limits = new Limits(
                 limits.mappedOffset(),
                 limits.highWatermark(),
                 limits.nowMs(),
-                0,
+                TombstoneHold.ALL,
                 Moment.NEVER,
                 limits.unpackedBytesMax());
     }
@@ -111,6 +117,9 @@ final class BatchFilter {
         OptionalLong horizonMs = batch.deleteHorizonMs();
         boolean discard = marker.mayGo() && isExpired(batch);
         count.read(batch.recordCount());
+        if (discard && batch.recordCount() > 0) {
+            removedOffset = batch.nextOffset();
+        }
         if (discard || batch.recordCount() == 0) {
             return withoutRecords(batch);
         }
@@ -202,15 +211,18 @@ final class BatchFilter {
         if (record.offset() < keys.get(record.key())) {
             return false;
         }
-        return record.hasValue() || keepsOldRecords || !isExpired(batch);
+        if (record.hasValue() || keepsOldRecords || !isExpired(batch)) {
+            return true;
+        }
+        removedOffset = record.offset() + 1;
+        return false;
     }
 
     /** True if the tombstones or the marker of a batch have been kept for long enough. */
     private boolean isExpired(RecordBatch batch) {
         OptionalLong horizonMs = batch.deleteHorizonMs();
         return horizonMs.isPresent()
-                && horizonMs.getAsLong() <= limits.nowMs()
-                && batch.nextOffset() <= limits.awaitedOffset();
+                && limits.hold().releases(batch.nextOffset(), horizonMs.getAsLong(), limits.nowMs());
     }
 
     /**

@@ -56,7 +56,6 @@ public final class Compaction {
      * @param aborted the aborted transactions that have records in these segments
      * @param nowMs the time from which new delete horizons count
      * @param expiryMs tombstones and markers go if their horizon is no later than this
-     * @param awaitedOffset tombstones and markers from this offset on stay, whatever their horizon
      * @param roomBytes tells how much more the new files may take
      */
     public record Plan(
@@ -70,7 +69,7 @@ public final class Compaction {
             Rules rules,
             long nowMs,
             long expiryMs,
-            long awaitedOffset,
+            TombstoneHold hold,
             LongSupplier roomBytes) {}
 
     /** The settings of the log that compaction depends on. */
@@ -94,8 +93,12 @@ public final class Compaction {
             int unpackedBytesMax,
             LongConsumer throttle) {}
 
-    /** Old segments, and the new segment that replaces them. The files of the new segment are flushed. */
-    public record CleanedGroup(List<SegmentFacts> replaced, SegmentFacts cleaned) {}
+    /**
+     * Old segments, and the new segment that replaces them. The files of the new segment are flushed.
+     *
+     * @param removedOffset the tombstones and markers that have expired so far are below this offset
+     */
+    public record CleanedGroup(List<SegmentFacts> replaced, SegmentFacts cleaned, long removedOffset) {}
 
     /** The compaction was cancelled. */
     public static final class Cancelled extends Exception {
@@ -155,7 +158,7 @@ public final class Compaction {
             List<SegmentFacts> group = groups.next();
             Optional<SegmentFacts> cleaned = clean(group);
             if (cleaned.isPresent()) {
-                return Optional.of(new CleanedGroup(group, cleaned.get()));
+                return Optional.of(new CleanedGroup(group, cleaned.get(), filter.removedOffset()));
             }
         }
         // Makes the caller's renames durable, before the caller stores how far the log is compacted.
@@ -188,7 +191,7 @@ public final class Compaction {
                         mappedOffset,
                         plan.highWatermark(),
                         plan.expiryMs(),
-                        plan.awaitedOffset(),
+                        plan.hold(),
                         Moment.later(plan.nowMs(), plan.rules().deleteRetentionMs()),
                         tools.unpackedBytesMax()),
                 count);

@@ -10,6 +10,7 @@ import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
+import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
@@ -84,6 +85,10 @@ public final class PrivateTags {
     /** Asks what each client has sent to a partition. */
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;
+
+    /** Tells a replica how far a log is compacted, and which tombstones it has to keep. */
+    @CarriedBy(FetchResponse.PartitionData.class)
+    public static final int COMPACTION = 15_000;
 
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})

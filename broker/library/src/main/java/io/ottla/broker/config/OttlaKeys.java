@@ -47,6 +47,9 @@ final class OttlaKeys {
     /** How often a broker of a cluster reads all its records to find damage; 0 for never. */
     static final String SCRUB_INTERVAL_MS = "ottla.scrub.interval.ms";
 
+    /** How long tombstones and markers outlast {@code delete.retention.ms} while a replica lacks them. */
+    static final String TOMBSTONE_HOLD_MS = "ottla.tombstone.hold.ms";
+
     /** The topics that a broker creates at its start. */
     static final String PROVISION_TOPICS = "ottla.provision.topics";
 
@@ -71,6 +74,7 @@ final class OttlaKeys {
             PROVISION_FILES,
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
+            TOMBSTONE_HOLD_MS,
             StateBudget.KEY,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
@@ -140,6 +144,11 @@ final class OttlaKeys {
 
     static long scrubIntervalMs(Map<String, String> given) {
         return number(given, SCRUB_INTERVAL_MS, "a whole number of milliseconds, or 0 for never")
+                .orElse(WEEK_MS);
+    }
+
+    static long tombstoneHoldMs(Map<String, String> given) {
+        return number(given, TOMBSTONE_HOLD_MS, "a whole number of milliseconds")
                 .orElse(WEEK_MS);
     }
 

@@ -115,6 +115,11 @@ public record Settings(
         return OttlaKeys.scrubIntervalMs(configs.given());
     }
 
+    /** How long tombstones and markers outlast {@code delete.retention.ms} while a replica lacks them. */
+    public long tombstoneHoldMs() {
+        return OttlaKeys.tombstoneHoldMs(configs.given());
+    }
+
     /** The largest size of each data folder's journal; 0 for none. */
     public long journalBytesMax() {
         return OttlaKeys.journalBytesMax(configs.given());

@@ -185,6 +185,7 @@ final class SettingsReader {
         HostNames.further(given);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);
+        OttlaKeys.tombstoneHoldMs(given);
         OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);

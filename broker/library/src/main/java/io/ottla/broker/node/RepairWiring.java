@@ -41,6 +41,7 @@ final class RepairWiring implements BrokerPart {
         if (replication.copied().isEmpty()) {
             return;
         }
+        service.holdTombstonesFor(node.settings().tombstoneHoldMs());
         ConfigValues values = node.settings().configs().values();
         PeerCalls peers =
                 network.connections(network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values)));

@@ -3,6 +3,8 @@ package io.ottla.storage.log.compact;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
+import io.ottla.storage.compaction.TombstoneHold;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
@@ -40,7 +42,7 @@ public final class LogCompactor {
     private final LogReader reader;
     private final LogGuard guard;
     private OptionalLong cleanedOffset;
-    private long awaitedOffset = Long.MAX_VALUE;
+    private TombstoneHold hold = TombstoneHold.NONE;
     private CompactionTask running;
     private boolean uncleanable;
     private boolean paused;
@@ -142,9 +144,13 @@ public final class LogCompactor {
         return Math.clamp(PAUSE_PER_WORK * (pausedMs - begunMs), PAUSE_MS, PAUSE_MS_MAX);
     }
 
-    /** Makes the next compactions keep the tombstones and markers from {@code offset} on, which a follower lacks. */
-    public void keepForFollowersFrom(long offset) {
-        awaitedOffset = offset;
+    /** Makes the next compactions keep the tombstones and markers that other replicas lack. */
+    public void keepForReplicas(TombstoneHold lacked) {
+        hold = lacked;
+    }
+
+    public LogMarks marks() {
+        return new LogMarks(log, guard, this);
     }
 
     /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
@@ -155,6 +161,7 @@ public final class LogCompactor {
 
     /** Like {@link #begin}, but acts as if it were {@code timeMs}, whatever the clocks say. */
     public CompactionTask beginAsOf(DirtyRange range, Compaction.Tools tools, long timeMs) {
+        hold = new TombstoneHold(hold.copiedOffset(), hold.lackedOffset(), 0);
         return guard.runRepeatable("compacting", () -> createTask(range, tools, timeMs, timeMs));
     }
 
@@ -179,7 +186,7 @@ public final class LogCompactor {
                         log.config().segments().indexIntervalBytes()),
                 nowMs,
                 expiryMs,
-                awaitedOffset,
+                hold,
                 log.space::roomForCompaction);
         begunMs = nowMs;
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
@@ -224,7 +231,7 @@ public final class LogCompactor {
 
     private void swap(CompactionTask task, Compaction.CleanedGroup group, long nowMs) throws IOException {
         SegmentSwap swap = new SegmentSwap(log, flusher, reader, group.cleaned());
-        if (!isStillWanted(task, group)) {
+        if (!isStillWanted(task, group) || !mark(group, nowMs)) {
             swap.discard();
             task.cancel();
             return;
@@ -259,6 +266,17 @@ public final class LogCompactor {
     public void cancel() {
         if (running != null) {
             running.cancel();
+        }
+    }
+
+    /** Returns false if the disk has no room for the mark. */
+    private boolean mark(Compaction.CleanedGroup group, long nowMs) throws IOException {
+        try {
+            marks().beforeSwap(group.removedOffset());
+            return true;
+        } catch (ShortageException full) {
+            pause(full, nowMs);
+            return false;
         }
     }
 

@@ -2,7 +2,6 @@ package io.ottla.storage.log.partition;
 
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.log.CutRecords;
-import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
@@ -150,9 +149,10 @@ public final class LogCopy {
         CutRecords.copyAll(environment.disk(), folder, copy.folder());
     }
 
-    /** Passes on the source of the log's gaps. */
-    public void addGapSource(GapSource source) {
-        copy.cuts().gaps().note(source);
+    /** Passes on what the log knows of its gaps. */
+    public void addMarksOf(PartitionLog log) {
+        log.cuts().gaps().source().ifPresent(copy.cuts().gaps()::note);
+        log.compactor().marks().copyTo(copy.compactor().marks());
     }
 
     /** Syncs the copy to disk. */

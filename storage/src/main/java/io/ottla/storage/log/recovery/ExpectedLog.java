@@ -9,9 +9,21 @@ import io.ottla.storage.log.LogCondition;
  * @param highWatermark the stored high watermark; the log had all records below it
  * @param leaderEpoch the partition's leader epoch in the metadata
  * @param keptAllWrites true if only the process has ended, so that unflushed records cannot be lost
+ * @param keptCompactionMarks true if the last broker has kept the log's {@code CompactionMarks} up to date
  */
 public record ExpectedLog(
-        LogCondition condition, long highWatermark, int leaderEpoch, Evidence evidence, boolean keptAllWrites) {
+        LogCondition condition,
+        long highWatermark,
+        int leaderEpoch,
+        Evidence evidence,
+        boolean keptAllWrites,
+        boolean keptCompactionMarks) {
+    /** The facts after a run of this release. */
+    public ExpectedLog(
+            LogCondition condition, long highWatermark, int leaderEpoch, Evidence evidence, boolean keptAllWrites) {
+        this(condition, highWatermark, leaderEpoch, evidence, keptAllWrites, evidence == Evidence.SEGMENT_LIST);
+    }
+
     /** The source that tells which segments the log had. */
     public enum Evidence {
         /** The log's list of segments. The last broker has kept it up to date. */

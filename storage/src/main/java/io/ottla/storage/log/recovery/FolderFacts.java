@@ -11,6 +11,7 @@ import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.state.FirstSegmentMark;
 import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.log.state.Segments;
+import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
@@ -31,6 +32,7 @@ record FolderFacts(
         long markedStartOffset,
         long markedFirstSegment,
         Optional<GapSource> gapSource,
+        StoredMarks marks,
         List<JournalMark> unappliedMarks) {
     private static final ExpectedLog NOTHING = new ExpectedLog(LogCondition.SOUND, 0, 0, Evidence.NONE, false);
 
@@ -56,6 +58,7 @@ record FolderFacts(
                 OwnFiles.markedStartIn(all),
                 firstSegment,
                 GapSource.in(all),
+                StoredMarks.take(disk, request.folder(), all),
                 JournalMark.in(request.folder(), all));
     }
 

@@ -464,7 +464,7 @@ public final class LogRecovery {
                 firstOffset(), logEndOffset, segments.active().baseOffset(), producers.snapshotOffsets(), gaps, signs);
     }
 
-    private RecoveredLog result(long logEndOffset) {
+    private RecoveredLog result(long logEndOffset) throws IOException {
         health.keepWithin(firstOffset(), logEndOffset);
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
         RecoveredFiles recovered = new RecoveredFiles(
@@ -477,6 +477,7 @@ public final class LogRecovery {
                 folder.markedStartOffset(),
                 folder.markedFirstSegment(),
                 folder.gapSource(),
+                MarkRecovery.recover(disk, folder, logEndOffset),
                 request.nowMs());
         LogCheckpoint checkpoint = request.checkpoint()
                 .withLogStartOffset(folder.logStartOffset(firstOffset()))

@@ -40,6 +40,7 @@ public final class LogState {
     public final LogEpochs epochs;
     public final LogHealth health;
     public final OwnFiles ownFiles;
+    public StoredMarks marks;
     private List<CutFile> cutFiles;
     private LogConfig config;
     private long logStartOffset;
@@ -87,6 +88,7 @@ public final class LogState {
         this.health = found.health();
         health.noteProducersRebuilt();
         this.ownFiles = new OwnFiles(this, files);
+        this.marks = files.marks();
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
             segments.add(new LogSegment(environment.files(), folder, facts, files.recoveredMs(), drawJitterMs()));

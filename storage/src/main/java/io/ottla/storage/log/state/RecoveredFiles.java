@@ -30,6 +30,7 @@ public record RecoveredFiles(
         long markedStartOffset,
         long markedFirstSegment,
         Optional<GapSource> gapSource,
+        StoredMarks marks,
         long recoveredMs) {
 
     /**
@@ -47,6 +48,7 @@ public record RecoveredFiles(
                 markedStartOffset,
                 markedFirstSegment,
                 gapSource,
+                marks,
                 recoveredMs);
     }
 }

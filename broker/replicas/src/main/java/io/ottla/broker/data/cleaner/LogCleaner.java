@@ -28,6 +28,7 @@ public final class LogCleaner {
     private final List<CleanerFigures> figures;
     private final List<ShardCleaner> cleaners = new ArrayList<>();
     private volatile CleanerSettings settings;
+    private volatile long tombstoneHoldMs = Long.MAX_VALUE;
 
     /**
      * @param ofFile the settings from this broker's configuration file
@@ -39,6 +40,15 @@ public final class LogCleaner {
         this.work = work;
         this.slots = new CleanerSlots(keeper, ofFile.threads());
         this.figures = Stream.generate(CleanerFigures::new).limit(shards).toList();
+    }
+
+    /** Limits the time for which tombstones and markers wait for a replica that is down. Safe from any thread. */
+    public void holdTombstonesFor(long holdMs) {
+        tombstoneHoldMs = holdMs;
+    }
+
+    long tombstoneHoldMs() {
+        return tombstoneHoldMs;
     }
 
     /**

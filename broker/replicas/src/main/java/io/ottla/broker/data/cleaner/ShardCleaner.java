@@ -185,7 +185,7 @@ final class ShardCleaner {
         partition
                 .log()
                 .compactor()
-                .keepForFollowersFrom(ReplicatedPartitions.awaitedOffset(partition, turn.steadyMs()));
+                .keepForReplicas(ReplicatedPartitions.holdOf(partition, common.tombstoneHoldMs(), turn));
         Optional<CompactionTask> task = table.failures()
                 .guarded(
                         partition,

@@ -10,6 +10,9 @@ import java.util.Optional;
 final class CopiedPartition {
     private static final Backoff BACKOFF = new Backoff(10, 655_360);
 
+    /** A stale log may wait long for its turn, and each try fetches records in vain. A new leader is asked at once. */
+    private static final long STALE_PAUSE_MS = 300_000;
+
     private final Partition partition;
     private final GapPermit permit = new GapPermit();
 
@@ -28,6 +31,7 @@ final class CopiedPartition {
     private int failures;
     private boolean hasTriedToSkip;
     private boolean areGapsConfirmed;
+    private boolean awaitsNewCopy;
 
     CopiedPartition(Partition partition) {
         this.partition = partition;
@@ -53,6 +57,7 @@ final class CopiedPartition {
 
     /** Returns the log's position for the next request. */
     FetchPosition ask() {
+        awaitsNewCopy = false;
         asked = FetchPosition.of(partition);
         return asked;
     }
@@ -131,6 +136,10 @@ final class CopiedPartition {
         areGapsConfirmed = true;
     }
 
+    void awaitNewCopy() {
+        awaitsNewCopy = true;
+    }
+
     void succeeded() {
         failures = 0;
     }
@@ -142,6 +151,6 @@ final class CopiedPartition {
 
     /** The pause after the last failure. It doubles with each further failure in a row, up to {@code longestMs}. */
     long pauseMs(int longestMs) {
-        return Math.min(BACKOFF.pauseMs(failures), longestMs);
+        return awaitsNewCopy ? STALE_PAUSE_MS : Math.min(BACKOFF.pauseMs(failures), longestMs);
     }
 }

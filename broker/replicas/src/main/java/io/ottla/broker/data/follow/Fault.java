@@ -7,11 +7,6 @@ sealed interface Fault {
     /** The reason as a clause for the broker's log. */
     String why();
 
-    /** The limit of the pause, which doubles with each failure in a row. */
-    default int longestPauseMs(FollowSettings settings) {
-        return settings.backoffMs();
-    }
-
     /** The leader has answered with an error. */
     record Refused(ErrorCode error) implements Fault {
         @Override
@@ -34,25 +29,10 @@ sealed interface Fault {
         }
     }
 
-    /** The log is stale: it has stopped at a gap in the leader's log. */
-    record AtGap() implements Fault {
-        /** A stale log may wait long for its turn, and each try fetches records in vain. */
-        private static final int LONGEST_PAUSE_MS = 10_000;
-
-        @Override
-        public String why() {
-            return "the leader may have removed tombstones that it lacks, so it waits to be copied anew";
-        }
-
-        @Override
-        public int longestPauseMs(FollowSettings settings) {
-            return LONGEST_PAUSE_MS;
-        }
-    }
-
     /** The faults that have no details. */
     enum Plain implements Fault {
         NO_ROOM("this broker's data folder has too little room"),
+        AT_GAP("the leader may have removed tombstones that it lacks, so it waits to be copied anew"),
         NO_FILES("this broker has too many open files"),
         NOT_WRITTEN("the disk has no room for its records"),
         DISK_REFUSED("the disk refused its records"),

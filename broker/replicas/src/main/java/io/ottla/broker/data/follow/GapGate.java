@@ -1,55 +1,128 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.compaction.CompactionConfig;
+import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Gives each {@link GapPermit} of a shard its facts, and reports the logs that are stale. Owned by the shard. */
 final class GapGate {
-    /** Until the repairs have started, a stale log waits. */
-    private StaleLogs stale = (partition, turn) -> true;
+    /** Null until the repairs have started. A stale log waits for that. */
+    private StaleLogs stale;
 
     void reportTo(StaleLogs listener) {
         stale = listener;
     }
 
     /**
-     * Notes an answer before its batches are staged.
+     * Notes an answer before its batches are staged. This may write to the log's folder.
      *
      * @param sentMs the time of day at which the request was sent
-     * @return tells whether the log may go on past a gap in this answer. If so, it stores the {@link GapSource}
+     * @return tells whether the log may go on past a gap in this answer. If so, it stores what it inherits with the gap
      */
-    BooleanSupplier answered(CopiedPartition one, long leaderHighWatermark, long sentMs, ShardTurn turn) {
+    BooleanSupplier answered(CopiedPartition one, PartitionData data, ByteBuffer records, long sentMs, ShardTurn turn) {
         Partition partition = one.partition();
         PartitionLog log = partition.log();
+        Optional<CompactionNews> news = CompactionNews.in(data);
+        Optional<CompactionMarks> theirs = news.map(CompactionNews::marks);
+        partition.noteLacked(news.isPresent() ? news.get().lackedOffset() : Long.MAX_VALUE);
         // Compaction leaves uncommitted records alone.
-        boolean lacksNothing = partition.leadership().inSync() && log.logEndOffset() >= leaderHighWatermark;
-        if (lacksNothing || !partition.settings().log().cleanup().compacts()) {
-            return () -> true;
+        boolean lacksNothing = partition.leadership().inSync() && log.logEndOffset() >= data.highWatermark();
+        boolean isHarmless =
+                lacksNothing || !partition.settings().log().cleanup().compacts();
+        if (!isHarmless) {
+            renew(one, theirs, records, sentMs, turn.nowMs());
         }
-        CompactionConfig config = partition.settings().log().compaction();
-        GapPermit permit = one.permit();
-        permit.answered(log.logEndOffset() == log.logStartOffset(), config, sentMs, turn.nowMs());
-        return () -> {
-            if (!permit.isValid(config, turn.nowMs()) && mayGoOn(partition, config, turn)) {
-                permit.grant(sentMs);
-            }
-            boolean mayPass = permit.isValid(config, turn.nowMs());
-            if (mayPass) {
-                log.cuts().gaps().note(new GapSource(leaderHighWatermark, one.askedEpoch()));
-            }
-            return mayPass;
-        };
+        if (records.hasRemaining()) {
+            log.compactor()
+                    .marks()
+                    .beforeCopy(theirs.map(CompactionMarks::cleanedOffset).orElse(0L));
+        }
+        return isHarmless ? () -> true : () -> pass(one, theirs, data.highWatermark(), sentMs, turn);
     }
 
-    private boolean mayGoOn(Partition partition, CompactionConfig config, ShardTurn turn) {
-        PartitionLog log = partition.log();
-        // The batches before the gap are written first, since they may be recent.
-        return !log.hasStaged()
-                && (GapPermit.isRecent(log.search().lastTimestamp(), config, turn.nowMs())
-                        || !stale.copyAnew(partition, turn));
+    private static void renew(
+            CopiedPartition one, Optional<CompactionMarks> theirs, ByteBuffer records, long sentMs, long nowMs) {
+        PartitionLog log = one.partition().log();
+        CompactionConfig config = one.partition().settings().log().compaction();
+        GapPermit permit = one.permit();
+        long removedOffset = theirs.map(CompactionMarks::removedOffset).orElse(0L);
+        long cleanedOffset = log.compactor().marks().get().cleanedOffset();
+        permit.noteRemoved(removedOffset, cleanedOffset);
+        permit.answered(log.logEndOffset() == log.logStartOffset(), config, sentMs, nowMs);
+        boolean isCleanCopy = log.logEndOffset() < removedOffset && removedOffset <= cleanedOffset;
+        if (isCleanCopy && !permit.isValid(config, nowMs) && continuesTransactions(log, records)) {
+            permit.grant(sentMs);
+        }
+    }
+
+    /**
+     * True if the records have a further batch of each producer with an open transaction, so that a marker will follow.
+     * If it is that of a later transaction, the open one's records were all replaced, and their outcome does not matter.
+     */
+    private static boolean continuesTransactions(PartitionLog log, ByteBuffer records) {
+        Set<Long> open = new HashSet<>();
+        log.producers().inTransaction().forEach(producer -> open.add(producer.producerId()));
+        BatchCursor batches = new BatchCursor(records.duplicate());
+        try {
+            while (!open.isEmpty() && batches.advance()) {
+                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                if (batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl())) {
+                    open.remove(batch.producerId());
+                }
+            }
+        } catch (MalformedMessage damaged) {
+            return false;
+        }
+        return open.isEmpty();
+    }
+
+    private boolean pass(
+            CopiedPartition one, Optional<CompactionMarks> theirs, long highWatermark, long sentMs, ShardTurn turn) {
+        PartitionLog log = one.partition().log();
+        long removedOffset = theirs.map(CompactionMarks::removedOffset).orElse(highWatermark);
+        if (theirs.isEmpty() || log.stagedEndOffset() < removedOffset) {
+            if (!isPermitted(one, theirs.isPresent(), sentMs, turn)) {
+                return false;
+            }
+            log.compactor().marks().raiseRemoved(removedOffset);
+        }
+        log.cuts().gaps().note(new GapSource(highWatermark, one.askedEpoch()));
+        return true;
+    }
+
+    private boolean isPermitted(CopiedPartition one, boolean hasMarks, long sentMs, ShardTurn turn) {
+        PartitionLog log = one.partition().log();
+        CompactionConfig config = one.partition().settings().log().compaction();
+        // The batches before the gap are written first. They may be recent, or end a transaction.
+        if (!one.permit().isValid(config, turn.nowMs()) && !log.hasStaged()) {
+            boolean isRecent = !hasMarks && GapPermit.isRecent(log.search().lastTimestamp(), config, turn.nowMs());
+            if (isRecent || !stops(one, turn)) {
+                one.permit().grant(sentMs);
+            }
+        }
+        return one.permit().isValid(config, turn.nowMs());
+    }
+
+    /** Reports a stale log. Returns false if it cannot be copied anew, and has to go on. */
+    private boolean stops(CopiedPartition one, ShardTurn turn) {
+        if (stale != null && stale.copyAnew(one.partition(), turn)) {
+            one.awaitNewCopy();
+            return true;
+        }
+        return stale == null;
     }
 }

@@ -4,16 +4,18 @@ import io.ottla.storage.compaction.CompactionConfig;
 
 /**
  * Decides whether a follower may copy past offsets that its leader's compaction has emptied. Such a gap may have held
- * the tombstone or the marker for a record that the follower has. It cannot have, in these cases:
+ * the tombstone or the marker for a record that the follower has. A gap from the leader's {@link
+ * CompactionMarks#removedOffset} on has held none, and needs no permit. For the others, one of these gives it:
  *
  * <ul>
  *   <li>The follower's log is empty.
- *   <li>Its last records are younger than {@code delete.retention.ms}. All later tombstones are younger still.
- *   <li>One of these was true earlier, and it has fetched from the same leader ever since. The leader keeps what such a
- *       follower lacks.
+ *   <li>It was copied from logs that were cleaned up to that offset, and the leader will end its open transactions.
+ *   <li>The leader tells no marks, and the follower's last records are younger than {@code delete.retention.ms}. All
+ *       later tombstones are younger still.
  * </ul>
  *
- * <p>Each time counts only half, which leaves room for clocks that differ. All are times of day, since a steady clock
+ * <p>The permit lasts while the follower goes on fetching, since the leader keeps what such a follower lacks.
+ * Each time counts only half, which leaves room for clocks that differ. All are times of day, since a steady clock
  * stands still while the process is frozen. Pure; an instance serves one leader epoch.
  */
 final class GapPermit {
@@ -24,6 +26,20 @@ final class GapPermit {
 
     /** The time at which the last fetch was sent that makes the leader keep tombstones for this log. */
     private long renewedMs = NEVER;
+
+    /** The leader's removed offset in its last answer. */
+    private long removedOffset;
+
+    /**
+     * Ends the permit if the leader has removed more than the follower can do without. A compaction that began before
+     * the follower's first fetch keeps nothing for it.
+     */
+    void noteRemoved(long leaderRemovedOffset, long ownCleanedOffset) {
+        if (leaderRemovedOffset > Math.max(removedOffset, ownCleanedOffset)) {
+            renewedMs = NEVER;
+        }
+        removedOffset = leaderRemovedOffset;
+    }
 
     /** Notes the answer to a fetch that the follower sent at {@code sentMs}, while it was out of sync. */
     void answered(boolean isLogEmpty, CompactionConfig config, long sentMs, long nowMs) {

@@ -377,12 +377,12 @@ final class LeaderFetcher {
         if (copiedBytes > 0) {
             request.gotRecords();
         }
-        BooleanSupplier mayPassGap = repair.gaps().answered(one, data.highWatermark(), request.sentMs(), turn);
+
         LogCopier.Staged batches = table.failures()
                 .guarded(
                         partition,
                         turn,
-                        () -> LogCopier.stage(partition, records, one.askedEpoch(), mayPassGap, turn.nowMs()),
+                        () -> stage(one, data, records, turn),
                         () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
         one.staged(batches, data.highWatermark(), data.logStartOffset());
         one.copied(copiedBytes);
@@ -395,6 +395,11 @@ final class LeaderFetcher {
         } else {
             request.keepRecords();
         }
+    }
+
+    private LogCopier.Staged stage(CopiedPartition one, PartitionData data, ByteBuffer records, ShardTurn turn) {
+        BooleanSupplier mayPassGap = repair.gaps().answered(one, data, records, request.sentMs(), turn);
+        return LogCopier.stage(one.partition(), records, one.askedEpoch(), mayPassGap, turn.nowMs());
     }
 
     private void repaired(CopiedPartition one, Optional<Fault> fault, ShardTurn turn) {
@@ -420,7 +425,7 @@ final class LeaderFetcher {
         }
         leaders.lookAgain(leader);
         session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + one.pauseMs(fault.longestPauseMs(settings)), nowMs -> {
+        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
             if (isCurrent(one)) {
                 begin(one, turn);
             }

@@ -54,7 +54,7 @@ final class LogCopier {
                 // The first batch may begin before the offset that was asked for.
                 if (batch.nextOffset() > end) {
                     if (batch.nextOffset() - end > batch.recordCount() && !mayPassGap.getAsBoolean()) {
-                        return Staged.until(end, new Fault.AtGap());
+                        return Staged.until(end, Fault.Plain.AT_GAP);
                     }
                     if (!FollowerRoom.admits(partition, batch, nowMs)) {
                         return Staged.until(end, Fault.Plain.NO_ROOM);

@@ -79,6 +79,25 @@ public final class ShardFollower implements PartitionWatcher {
             // A failure would take the log offline, while the other watchers have yet to hear of it.
             turn.atEndOfBurst(later -> acceptGaps(partition, later));
         }
+        long epochStartOffset = partition.epochStartOffset();
+        if (partition.leadership().leads()
+                && partition
+                        .log()
+                        .compactor()
+                        .marks()
+                        .reachBeyond(partition.log().logEndOffset())) {
+            turn.atEndOfBurst(later -> endMarksAt(epochStartOffset, partition, later));
+        }
+    }
+
+    private void endMarksAt(long offset, Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition) {
+            table.failures()
+                    .guarded(
+                            partition,
+                            turn,
+                            () -> partition.log().compactor().marks().endAt(offset));
+        }
     }
 
     /** Ends an unfinished copy that was elected. Its log is now the partition's, and must not be cut for its gaps. */

@@ -73,6 +73,11 @@ public final class PartitionService {
         cleaner.configure(view.brokerConfigs());
     }
 
+    /** See {@link LogCleaner#holdTombstonesFor}. */
+    public void holdTombstonesFor(long holdMs) {
+        cleaner.holdTombstonesFor(holdMs);
+    }
+
     /** The ids of the data folders that get no new replicas. Safe from any thread. */
     public List<Uuid> cordonedDirs() {
         return store.cordonedDirs();
@@ -299,6 +304,7 @@ public final class PartitionService {
         offsets.put(OffsetCheckpoint.LOG_START_OFFSET, partition.log().logStartOffset());
         offsets.put(OffsetCheckpoint.RECOVERY_POINT, partition.log().recoveryPoint());
         offsets.put(OffsetCheckpoint.HIGH_WATERMARK, partition.log().highWatermark());
+        partition.log().compactor().cleanedOffset().ifPresent(offset -> offsets.put(OffsetCheckpoint.CLEANER, offset));
         storeOffsets(partition, offsets, stored);
     }
 

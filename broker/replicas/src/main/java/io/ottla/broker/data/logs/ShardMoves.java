@@ -272,7 +272,7 @@ final class ShardMoves {
         PartitionLog before = partition.log();
         PartitionLog moved;
         try {
-            runOnCopy(() -> before.cuts().gaps().source().ifPresent(move.copy()::addGapSource));
+            runOnCopy(() -> move.copy().addMarksOf(before));
             runOnCopy(() -> move.copy().close(before.producers(), turn.nowMs()));
             // Nothing may fail after the folders are renamed. So the copy is opened first.
             moved = onCopy(() -> open(move, partition, turn));

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -39,7 +40,7 @@ final class StartupTrust {
     /** The logs that have lost records at their end, or are gone. */
     private final SortedSet<TopicPartition> shortened = new TreeSet<>();
 
-    private record Folder(LastRun lastRun, Map<FolderLedger.Key, LogCondition> logs) {}
+    private record Folder(LastRun lastRun, Map<FolderLedger.Key, LogCondition> logs, boolean marksCompactions) {}
 
     StartupTrust(LogDirs dirs, Ledgers ledgers) {
         this.dirs = dirs;
@@ -90,18 +91,20 @@ final class StartupTrust {
                 .getOrDefault(key, LogCondition.SOUND)
                 .atMost(folder.lastRun().trust());
         ledgers.note(key, condition);
+        ExpectedLog.Evidence evidence = folder.lastRun().evidenceFor(log);
         return Optional.of(new ExpectedLog(
                 condition,
                 log.highWatermark(),
                 partition.leaderEpoch(),
-                folder.lastRun().evidenceFor(log),
-                folder.lastRun() == LastRun.KILLED));
+                evidence,
+                folder.lastRun() == LastRun.KILLED,
+                evidence == ExpectedLog.Evidence.SEGMENT_LIST && folder.marksCompactions()));
     }
 
     private Folder read(LogDir dir, ClusterView view) {
         Optional<FolderLedger> ledger = FolderLedger.read(dirs.disk(), dir);
-        LastRun lastRun =
-                LastRun.in(dirs.disk(), dir, ledger, view.image().nodes().broker(view.nodeId()));
+        BrokerRegistration registered = view.image().nodes().broker(view.nodeId());
+        LastRun lastRun = LastRun.in(dirs.disk(), dir, ledger, registered);
         if (!lastRun.allowsCleanStop()) {
             ledgers.doubtCleanStop();
         }
@@ -113,7 +116,8 @@ final class StartupTrust {
                 lastRun,
                 ledger.isEmpty() || lastRun == LastRun.FOREIGN
                         ? Map.of()
-                        : ledger.get().logs());
+                        : ledger.get().logs(),
+                registered != null && registered.marksCompactions());
     }
 
     private static void report(LogDir dir, LastRun lastRun) {

@@ -51,6 +51,9 @@ public final class Partition {
     /** The time at which this broker last lost the leadership, or won it in an election. */
     private long leadChangedMs = NEVER;
 
+    /** The last {@link #lackedOffset} that a leader has told. */
+    private long toldLackedOffset;
+
     private long epochStartOffset;
 
     private int ledEpoch = Integer.MIN_VALUE;
@@ -134,6 +137,18 @@ public final class Partition {
         return replication == null ? log.logStartOffset() : replication.lowWatermark(log.logStartOffset());
     }
 
+    /** The offset from which some assigned replica may lack records; 0 while that is unknown. */
+    long lackedOffset() {
+        if (replication != null) {
+            return replication.lackedOffset();
+        }
+        return leadership.leads() ? Long.MAX_VALUE : toldLackedOffset;
+    }
+
+    public void noteLacked(long offset) {
+        toldLackedOffset = offset;
+    }
+
     /** The log's end when the current leader epoch began. Valid only while this broker leads. */
     public long epochStartOffset() {
         return epochStartOffset;
@@ -203,6 +218,7 @@ public final class Partition {
         // A replica may first be leaderless in an epoch that it then leads.
         if (decided.leads() && decided.epoch() > ledEpoch) {
             ledEpoch = decided.epoch();
+            toldLackedOffset = 0;
             epochStartOffset = log.logEndOffset();
             log.epochs().assign(ledEpoch, epochStartOffset);
         } else if (newEpoch) {

@@ -6,6 +6,7 @@ import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -230,11 +231,18 @@ public final class ReplicatedPartitions {
         return lags;
     }
 
-    /** The offset from which compaction must keep tombstones and markers, for followers that are catching up. */
-    public static long awaitedOffset(Partition partition, long steadyMs) {
+    /**
+     * The tombstones and markers that compaction must keep for other replicas.
+     *
+     * @param holdMs the limit for replicas that do not fetch. A full disk keeps nothing for them
+     */
+    public static TombstoneHold holdOf(Partition partition, long holdMs, ShardTurn turn) {
         Replication replication = partition.replication();
-        long holdMs = partition.settings().log().compaction().holdMs();
-        return replication == null ? Long.MAX_VALUE : replication.awaitedOffset(holdMs, steadyMs);
+        long pauseMs = partition.settings().log().compaction().holdMs();
+        return new TombstoneHold(
+                replication == null ? Long.MAX_VALUE : replication.awaitedOffset(pauseMs, turn.steadyMs()),
+                partition.lackedOffset(),
+                partition.log().space().isShort(turn.nowMs()) ? 0 : holdMs);
     }
 
     /** True if the follower is in sync, or the controller has been asked to add it. */

@@ -147,6 +147,15 @@ public final class Replication {
                 .orElse(Long.MAX_VALUE);
     }
 
+    /** The lowest end of all followers, live or not; 0 until each has fetched in this epoch. */
+    public long lackedOffset() {
+        long lowest = Long.MAX_VALUE;
+        for (Follower follower : followers) {
+            lowest = Math.min(lowest, follower.logEndOffset());
+        }
+        return Math.max(0, lowest);
+    }
+
     /**
      * Notes where a follower's log starts. Returns true if the start has changed. Then a DeleteRecords request that
      * waits for the followers may be complete.

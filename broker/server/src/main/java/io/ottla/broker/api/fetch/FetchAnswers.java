@@ -5,6 +5,7 @@ import io.ottla.broker.data.fetchsession.FetchAnswer;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
@@ -15,6 +16,7 @@ import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the response to a fetch, in one version. */
@@ -23,6 +25,7 @@ final class FetchAnswers {
     /** Up to this version, clients do not know the error for a failed data folder. */
     private static final int LAST_VERSION_WITHOUT_STORAGE_ERROR = 5;
 
+    private static final int FIRST_VERSION_WITH_TAGS = 12;
     private static final int FIRST_VERSION_WITH_LEADER_HINTS = 16;
 
     private final ClusterViews views;
@@ -75,6 +78,10 @@ final class FetchAnswers {
                 .logStartOffset(fetched.logStartOffset())
                 .abortedTransactions(aborted(fetched.aborted()))
                 .records(fetched.records() == null ? BufferRecords.EMPTY : fetched.records());
+        Optional<CompactionNews> compaction = fetched.offsets().compaction();
+        if (compaction.isPresent() && version >= FIRST_VERSION_WITH_TAGS) {
+            data.unknownTaggedFields(List.of(compaction.get().toField()));
+        }
         fetched.readReplica().ifPresent(data::preferredReadReplica);
         fetched.divergingEpoch()
                 .ifPresent(end -> data.divergingEpoch(

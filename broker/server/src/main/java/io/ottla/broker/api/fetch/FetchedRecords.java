@@ -2,6 +2,7 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.fetchsession.FetchedPartition;
+import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -34,8 +35,9 @@ record FetchedRecords(
         implements FetchedPartition {
 
     /** The offsets that the client gets with the records. */
-    record Offsets(long highWatermark, long lastStableOffset, long logStartOffset) {
-        static final Offsets UNKNOWN = new Offsets(-1, -1, -1);
+    record Offsets(
+            long highWatermark, long lastStableOffset, long logStartOffset, Optional<CompactionNews> compaction) {
+        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty());
     }
 
     static FetchedRecords failed(FetchTarget target, ErrorCode error) {

@@ -3,6 +3,7 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
+import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RecordSources;
@@ -167,7 +168,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         return new FetchedRecords.Offsets(
                 Math.min(limit, partition.highWatermark()),
                 Math.min(limit, partition.log().lastStableOffset()),
-                partition.log().logStartOffset());
+                partition.log().logStartOffset(),
+                terms.fromFollower() ? CompactionNews.of(partition) : Optional.empty());
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

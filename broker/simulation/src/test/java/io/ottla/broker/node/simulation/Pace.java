@@ -24,6 +24,7 @@ enum Pace {
             transaction.abort.timed.out.transaction.cleanup.interval.ms=100
             metadata.log.max.record.bytes.between.snapshots=6000
             ottla.scrub.interval.ms=1500
+            ottla.tombstone.hold.ms=1000
             offsets.retention.check.interval.ms=300
             producer.id.expiration.check.interval.ms=300
             transaction.remove.expired.transaction.cleanup.interval.ms=300
@@ -33,6 +34,7 @@ enum Pace {
     USUAL(200, 1_500, 500, """
             transaction.abort.timed.out.transaction.cleanup.interval.ms=1000
             ottla.scrub.interval.ms=6000
+            ottla.tombstone.hold.ms=8000
             """);
 
     /** The longest time between two steps. Each client sends one request in a step at most. */

@@ -9,6 +9,7 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.io.WireWriter;
+import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -152,6 +153,10 @@ final class SimulatedConnections implements PeerCalls {
         }
 
         private void answer(ApiMessage response) {
+            if (response instanceof FetchResponse fetch && cluster.plan().passesForKafka(port.address)) {
+                fetch.responses()
+                        .forEach(topic -> topic.partitions().forEach(data -> data.unknownTaggedFields(List.of())));
+            }
             ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
             response.write(new WireWriter(bytes), version);
             Runnable arrival = () -> {

@@ -2,10 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.api.Records;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.log.CutFile;
-import io.ottla.wire.batch.BatchBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -83,11 +81,6 @@ class UnfinishedCopyTest {
         partition.awaitSound();
     }
 
-    /** A replica that has only such batches is stale at the next gap. */
-    private BatchBuilder ofLongAgo(String key) {
-        return new BatchBuilder().append(0, Records.bytes(key), new byte[400]);
-    }
-
     private List<String> keysForSalvage(int node) {
         Path folder = partition.log(node).folder();
         return partition.log(node).cuts().files().stream()
@@ -120,17 +113,23 @@ class UnfinishedCopyTest {
     @Test
     void anElectedCopyKeepsTheOldValueFromBeforeItsRepair() {
         configure();
-        partition.append(ofLongAgo("first"));
+        partition.configure("delete.retention.ms", "200");
+        partition.append(partition.batch("first"));
         leave(2);
-        partition.append(ofLongAgo(KEY));
+        partition.append(partition.batch(KEY));
         cluster.network().block(2, 1);
         partition.start(2);
         leave(3);
         leaveSecondBehind();
-        // Node 3 meets a gap right after its end.
-        partition.append(partition.batch("twice"));
-        partition.append(partition.batch("twice"));
-        partition.fill(20);
+        // Node 3 misses a tombstone right after its end.
+
+        partition.append(partition.tombstone("deleted"));
+        partition.await("the tombstone is gone", () -> {
+            partition.fill(3);
+            cluster.run(1_500);
+            return !partition.offsets(1).contains(2L);
+        });
+        partition.configure("delete.retention.ms", "1200000");
         copyPastGap();
         assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
         List<String> warnings = cluster.log().collectWarnings();
