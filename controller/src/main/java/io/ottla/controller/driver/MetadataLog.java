@@ -15,6 +15,7 @@ import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.StageResult;
+import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -326,7 +327,10 @@ final class MetadataLog implements AutoCloseable {
     /** Moves the log's start to {@code offset} and deletes the segments before it. */
     void startAt(long offset, long nowMs) {
         if (log.advanceLogStartOffset(offset)) {
-            log.retention().apply(nowMs);
+            LogRetention retention = log.retention();
+            do {
+                retention.apply(nowMs);
+            } while (retention.isUnfinished());
             isRollDue = log.segmentCount() == 1;
         }
     }

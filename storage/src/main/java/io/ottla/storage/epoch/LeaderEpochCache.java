@@ -3,6 +3,7 @@ package io.ottla.storage.epoch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.ToLongFunction;
 
 /**
  * The leader epochs of one partition's log, each with the offset where it began. Followers and consumers use them to
@@ -14,7 +15,7 @@ import java.util.OptionalInt;
 public final class LeaderEpochCache {
     private static final int UNDEFINED_EPOCH = EpochEndOffset.UNDEFINED.epoch();
 
-    /** Sorted by epoch. The list is short, because an election adds only one entry. */
+    /** Sorted by epoch.  */
     private final ArrayList<EpochEntry> entries = new ArrayList<>(1);
 
     public LeaderEpochCache() {}
@@ -77,7 +78,7 @@ public final class LeaderEpochCache {
         if (entries.getLast().epoch() == requestedEpoch) {
             return new EpochEndOffset(requestedEpoch, logEndOffset);
         }
-        int higher = firstAbove(requestedEpoch);
+        int higher = firstAbove(requestedEpoch, EpochEntry::epoch);
         if (higher == entries.size()) {
             return EpochEndOffset.UNDEFINED;
         }
@@ -87,12 +88,17 @@ public final class LeaderEpochCache {
 
     /** The epoch of the record at {@code offset}; empty when the offset lies before all known epochs. */
     public OptionalInt epochForOffset(long offset) {
-        for (int i = entries.size() - 1; i >= 0; i--) {
-            if (entries.get(i).startOffset() <= offset) {
-                return OptionalInt.of(entries.get(i).epoch());
-            }
-        }
-        return OptionalInt.empty();
+        int later = firstAbove(offset, EpochEntry::startOffset);
+        return later == 0
+                ? OptionalInt.empty()
+                : OptionalInt.of(entries.get(later - 1).epoch());
+    }
+
+    /** A copy that knows the epochs of the offsets from the first to the last, and the next epoch. */
+    public LeaderEpochCache copyFor(long firstOffset, long lastOffset) {
+        int from = Math.max(0, firstAbove(firstOffset, EpochEntry::startOffset) - 1);
+        int to = Math.min(entries.size(), firstAbove(lastOffset, EpochEntry::startOffset) + 1);
+        return new LeaderEpochCache(entries.subList(from, to));
     }
 
     /** The latest known epoch. */
@@ -109,7 +115,12 @@ public final class LeaderEpochCache {
      * @return whether the cache changed
      */
     public boolean truncateFromEnd(long endOffset) {
-        return endOffset >= 0 && entries.removeIf(entry -> entry.startOffset() >= endOffset);
+        int kept = firstAbove(endOffset - 1, EpochEntry::startOffset);
+        if (endOffset < 0 || kept == entries.size()) {
+            return false;
+        }
+        entries.subList(kept, entries.size()).clear();
+        return true;
     }
 
     /**
@@ -144,12 +155,18 @@ public final class LeaderEpochCache {
         entries.clear();
     }
 
-    /** Index of the first entry with an epoch above {@code epoch}, or the number of entries. */
-    private int firstAbove(int epoch) {
-        int index = entries.size();
-        while (index > 0 && entries.get(index - 1).epoch() > epoch) {
-            index--;
+    /** Index of the first entry whose {@code field} is above {@code value}, or the number of entries. */
+    private int firstAbove(long value, ToLongFunction<EpochEntry> field) {
+        int low = 0;
+        int high = entries.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (field.applyAsLong(entries.get(middle)) > value) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
         }
-        return index;
+        return low;
     }
 }

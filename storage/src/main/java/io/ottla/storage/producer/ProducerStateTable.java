@@ -42,6 +42,10 @@ public final class ProducerStateTable {
         this.settings = settings;
     }
 
+    public ProducerSettings settings() {
+        return settings;
+    }
+
     /** Replaces the settings. */
     public void configure(ProducerSettings newSettings) {
         this.settings = newSettings;
@@ -399,6 +403,10 @@ public final class ProducerStateTable {
         endOffset = offset;
         count();
         return true;
+    }
+
+    public boolean canUndoFrom(long offset) {
+        return undoLog.reaches(offset);
     }
 
     private void undo(UndoLog.Entry append) {

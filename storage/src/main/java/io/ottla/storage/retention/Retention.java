@@ -2,6 +2,7 @@ package io.ottla.storage.retention;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Decides how many of a log's oldest segments to delete: those before the log's start, those that make the log too
@@ -32,50 +33,41 @@ public record Retention(long retentionMs, long retentionBytes) {
     /**
      * The number of {@code segments} to delete, from the oldest on. If all segments are deleted, the log starts a new
      * segment. An empty last segment always stays.
+     *
+     * @param sizeBytes of all segments together
+     * @param countMax limits the result, and the work
      */
-    public int count(List<? extends Segment> segments, Bounds bounds, long nowMs) throws IOException {
-        int deletable = deletable(segments, bounds);
+    public int count(List<? extends Segment> segments, long sizeBytes, Bounds bounds, int countMax, long nowMs)
+            throws IOException {
+        IntPredicate mayGo = index -> index < countMax && isDeletable(segments, index, bounds);
+        long excess = sizeBytes - retentionBytes;
         int count = 0;
-        while (count < deletable
+        while (mayGo.test(count)
                 && count + 1 < segments.size()
                 && segments.get(count + 1).baseOffset() <= bounds.logStartOffset()) {
+            excess -= segments.get(count).sizeBytes();
             count++;
         }
-        long excess = excess(segments.subList(count, segments.size()));
         while (retentionBytes >= 0
-                && count < deletable
+                && mayGo.test(count)
                 && excess >= segments.get(count).sizeBytes()) {
             excess -= segments.get(count).sizeBytes();
             count++;
         }
         while (retentionMs >= 0
-                && count < deletable
+                && mayGo.test(count)
                 && nowMs - segments.get(count).newestMs() > retentionMs) {
             count++;
         }
         return count;
     }
 
-    private static int deletable(List<? extends Segment> segments, Bounds bounds) {
-        int count = 0;
-        while (count < segments.size()) {
-            boolean last = count + 1 == segments.size();
-            long endOffset =
-                    last ? bounds.logEndOffset() : segments.get(count + 1).baseOffset();
-            if (endOffset > bounds.highWatermark()
-                    || (last && segments.get(count).sizeBytes() == 0)) {
-                break;
-            }
-            count++;
+    private static boolean isDeletable(List<? extends Segment> segments, int index, Bounds bounds) {
+        if (index + 1 < segments.size()) {
+            return segments.get(index + 1).baseOffset() <= bounds.highWatermark();
         }
-        return count;
-    }
-
-    private long excess(List<? extends Segment> segments) {
-        long size = 0;
-        for (Segment segment : segments) {
-            size += segment.sizeBytes();
-        }
-        return size - retentionBytes;
+        return index < segments.size()
+                && bounds.logEndOffset() <= bounds.highWatermark()
+                && segments.get(index).sizeBytes() > 0;
     }
 }

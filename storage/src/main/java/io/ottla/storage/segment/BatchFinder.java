@@ -76,6 +76,18 @@ final class BatchFinder {
         return found && scan.batch().baseOffset() <= offset ? Optional.of(scan.copyOfBatch()) : Optional.empty();
     }
 
+    /** A copy of the header of the last good batch that begins before {@code offset}. */
+    Optional<RecordBatch> headerBefore(long offset, int sizeBytes) throws IOException {
+        BatchScan scan = log.pool().scan();
+        Optional<RecordBatch> last = Optional.empty();
+        for (boolean found = start(scan, offset - 1, sizeBytes);
+                found && scan.batch().baseOffset() < offset;
+                found = scan.advance()) {
+            last = Optional.of(scan.copyOfBatch());
+        }
+        return last;
+    }
+
     /** The offset after the last batch. */
     long nextOffset(int sizeBytes) throws IOException {
         BatchScan scan = log.pool().scan();

@@ -16,9 +16,12 @@ public final class FilePool {
     /** Usually enough for all batches between two entries of an offset index. */
     private static final int BLOCK_BYTES = 8 * 1024;
 
+    private static final int PROBE_BYTES = 256;
+
     private final Disk disk;
     private final FileBudget budget;
     private final IntFunction<ByteBuffer> memory;
+    private final int searchBytes;
     private ByteBuffer block;
     private BatchScan scan;
     private LogFile newest;
@@ -28,21 +31,27 @@ public final class FilePool {
     private boolean forcesBeforeClosing;
 
     public FilePool(Disk disk, int maxOpen) {
-        this(disk, maxOpen, ByteBuffer::allocateDirect);
+        this(disk, maxOpen, ByteBuffer::allocateDirect, BLOCK_BYTES);
     }
 
     /** A pool for one short task. Its memory is on the heap, because heap memory is cheap to allocate and free. */
     public static FilePool forOneTask(Disk disk, int maxOpen) {
-        return new FilePool(disk, maxOpen, ByteBuffer::allocate);
+        return new FilePool(disk, maxOpen, ByteBuffer::allocate, BLOCK_BYTES);
     }
 
-    private FilePool(Disk disk, int maxOpen, IntFunction<ByteBuffer> memory) {
+    /** Like {@link #forOneTask}, for a task that looks at a few headers in many files. Its searches read small pieces. */
+    public static FilePool forProbes(Disk disk, int maxOpen) {
+        return new FilePool(disk, maxOpen, ByteBuffer::allocate, PROBE_BYTES);
+    }
+
+    private FilePool(Disk disk, int maxOpen, IntFunction<ByteBuffer> memory, int searchBytes) {
         if (maxOpen < 1) {
             throw new IllegalArgumentException("a pool needs at least one open file");
         }
         this.disk = disk;
         this.budget = new FileBudget(maxOpen);
         this.memory = memory;
+        this.searchBytes = searchBytes;
     }
 
     public Disk disk() {
@@ -66,10 +75,15 @@ public final class FilePool {
         return block.clear();
     }
 
+    /** The bytes that a search reads at once. */
+    int searchBytes() {
+        return searchBytes;
+    }
+
     /** A scan for use within one call. */
     BatchScan scan() {
         if (scan == null) {
-            scan = new BatchScan(memory.apply(BLOCK_BYTES));
+            scan = new BatchScan(memory.apply(searchBytes));
         }
         return scan;
     }
@@ -142,12 +156,12 @@ public final class FilePool {
     }
 
     /**
-     * Tells if the process can open a file now, by a look into a folder. If it cannot, this closes all files, so that
+     * Tells if the process can open a file now, by trying this one. If it cannot, this closes all files, so that
      * the next try can succeed. For work that could not be undone after a failure.
      */
-    public boolean canOpenIn(Path folder) {
+    public boolean canOpen(Path file) {
         try {
-            disk.list(folder);
+            disk.open(file, Disk.Mode.READ).close();
         } catch (OutOfFilesException none) {
             closeAll();
             return false;

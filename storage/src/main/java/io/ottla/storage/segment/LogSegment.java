@@ -276,6 +276,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return batches().headerAt(offset, sizeBytes);
     }
 
+    /** The header of the last good batch that begins before {@code offset}. */
+    public Optional<RecordBatch> headerBefore(long offset) throws IOException {
+        return batches().headerBefore(offset, sizeBytes);
+    }
+
     /** The position of the batch that {@link #find} finds; the end of the segment when there is none. */
     public int positionOf(long offset) throws IOException {
         return find(offset).map(BatchPlace::position).orElse(sizeBytes);
@@ -297,6 +302,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     @Override
     public long maxTimestamp() throws IOException {
         return indexes.maxTimestamp();
+    }
+
+    /** True if {@link #maxTimestamp} needs no read. */
+    public boolean knowsMaxTimestamp() {
+        return indexes.knowsMaxTimestamp();
     }
 
     /** The last offset of the first batch that has the largest timestamp. */
@@ -440,13 +450,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         if (sizeBytes == 0) {
             firstTimestamp = UNKNOWN;
         }
-        noteTimestampsFrom(indexes.maxTimestampOffset());
-    }
-
-    /**
-     * Notes the timestamps of the batches from {@code offset} on. The time index may have no entry for these batches.
-     */
-    private void noteTimestampsFrom(long offset) throws IOException {
+        // The time index covers the batches up to the last entry of the offset index.
         BatchScan scan = log.pool().scan();
         boolean found = batches().start(scan, offset, sizeBytes);
         while (found) {

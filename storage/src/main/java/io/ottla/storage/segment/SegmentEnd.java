@@ -40,7 +40,7 @@ public record SegmentEnd(
     /** The offset after the last good batch of a {@code .log} file that belongs to no open log. */
     public static long nextOffsetIn(FilePool pool, Path folder, SegmentFileName name) throws IOException {
         LogFile file = new LogFile(pool, folder, name);
-        BatchScan scan = pool.scan();
+        BatchScan scan = new BatchScan(pool.block());
         scan.start(file, pool.disk().stat(file.path()).sizeBytes(), BatchScan.Bounds.ofFlushed(name.baseOffset()));
         boolean found = true;
         while (found) {

@@ -192,6 +192,10 @@ final class SegmentIndexes {
         return entry < 0 ? baseOffset : baseOffset + times.value(entry);
     }
 
+    boolean knowsMaxTimestamp() {
+        return maxTimestamp != UNKNOWN;
+    }
+
     long maxTimestamp() throws IOException {
         if (maxTimestamp == UNKNOWN) {
             int last = times.entries() - 1;

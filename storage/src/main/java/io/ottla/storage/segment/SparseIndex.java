@@ -293,7 +293,7 @@ final class SparseIndex {
     private int searchFile(long target, boolean byKey) throws IOException {
         int low = -1;
         int high = windowStart - 1;
-        int blockEntries = file.pool().block().capacity() / layout.entrySize();
+        int blockEntries = file.pool().searchBytes() / layout.entrySize();
         while (high - low > blockEntries) {
             int middle = low + (high - low + 1) / 2;
             if ((byKey ? key(middle) : value(middle)) <= target) {

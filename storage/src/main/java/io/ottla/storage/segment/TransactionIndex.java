@@ -75,7 +75,7 @@ final class TransactionIndex {
      * @return whether the list is complete, so that later segments need not be asked
      */
     boolean collect(long from, long to, List<AbortedTransaction> found) throws IOException {
-        return forEach(transaction -> {
+        return forEach(entryBefore(from), transaction -> {
             if (transaction.lastOffset() >= from && transaction.firstOffset() < to) {
                 found.add(transaction);
             }
@@ -85,18 +85,18 @@ final class TransactionIndex {
 
     /** Removes the transactions whose markers are at {@code offset} or later. */
     void truncateTo(long offset) throws IOException {
-        int[] kept = {0};
-        checksum = 0;
-        forEach(transaction -> {
-            boolean keep = transaction.lastOffset() < offset;
-            if (keep) {
-                kept[0]++;
-                checksum += transaction.checksum();
+        int[] removed = {0};
+        int[] keptChecksum = {checksum};
+        forEach(entryBefore(offset), transaction -> {
+            if (removed[0] > 0 || transaction.lastOffset() >= offset) {
+                removed[0]++;
+                keptChecksum[0] -= transaction.checksum();
             }
-            return keep;
+            return true;
         });
-        if (kept[0] < entries) {
-            entries = kept[0];
+        if (removed[0] > 0) {
+            entries -= removed[0];
+            checksum = entries == 0 ? 0 : keptChecksum[0];
             // No flush forces an empty index.
             file.cut((long) entries * AbortedTransaction.SIZE);
         }
@@ -114,7 +114,7 @@ final class TransactionIndex {
     List<AbortedTransaction> readable() throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         try {
-            forEach(found::add);
+            forEach(0, found::add);
         } catch (CorruptLogException damaged) {
             LOG.debug("{}", damaged.getMessage());
         }
@@ -126,7 +126,7 @@ final class TransactionIndex {
         String[] found = {null};
         checksum = 0;
         try {
-            forEach(transaction -> {
+            forEach(0, transaction -> {
                 checksum += transaction.checksum();
                 if (!transaction.canEndIn(baseOffset)) {
                     found[0] = file.path() + " has an impossible entry: " + transaction;
@@ -139,10 +139,30 @@ final class TransactionIndex {
         return Optional.ofNullable(found[0]);
     }
 
-    /** Passes the entries to {@code more}, until {@code more} returns false. Returns whether that happened. */
-    private boolean forEach(Predicate<AbortedTransaction> more) throws IOException {
+    /** An entry at which to begin a search for the markers from {@code offset} on. The first of them is within a block. */
+    private int entryBefore(long offset) throws IOException {
+        int low = 0;
+        int high = entries;
+        while (high - low > file.pool().block().capacity() / AbortedTransaction.SIZE) {
+            int middle = (low + high) >>> 1;
+            ByteBuffer entry = file.pool().block().limit(AbortedTransaction.SIZE);
+            file.read((long) middle * AbortedTransaction.SIZE, entry);
+            // A zeroed entry must not hide the earlier ones.
+            long markerOffset =
+                    entry.hasRemaining() ? 0 : AbortedTransaction.read(entry, 0).lastOffset();
+            if (markerOffset > 0 && markerOffset < offset) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Passes the entries from {@code start} on to {@code more}, until it returns false. Returns whether that happened. */
+    private boolean forEach(int start, Predicate<AbortedTransaction> more) throws IOException {
         int blockEntries = file.pool().block().capacity() / AbortedTransaction.SIZE;
-        for (int first = 0; first < entries; first += blockEntries) {
+        for (int first = start; first < entries; first += blockEntries) {
             int count = Math.min(blockEntries, entries - first);
             ByteBuffer block = file.pool().block().limit(count * AbortedTransaction.SIZE);
             file.read((long) first * AbortedTransaction.SIZE, block);

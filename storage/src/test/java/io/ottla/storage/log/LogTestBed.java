@@ -18,6 +18,7 @@ import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.log.read.TimestampSearch;
 import io.ottla.storage.log.recovery.DroppedPages;
+import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -116,6 +117,22 @@ public final class LogTestBed {
                         clean,
                         nowMs,
                         DroppedPages.above(recoveryPoint, config().flushes(), false)));
+    }
+
+    /** Recovers the log as one that has other replicas, and a list of segments. */
+    RecoveredLog recoverReplica(long recoveryPoint, boolean clean) {
+        var request = new RecoveryRequest(
+                PARTITION,
+                folder,
+                config(),
+                ProducerSettings.DEFAULTS,
+                LogCheckpoint.NONE.withRecoveryPoint(recoveryPoint),
+                clean,
+                nowMs,
+                DroppedPages.NONE);
+        var expected =
+                new ExpectedLog(LogCondition.SOUND, 0, Integer.MAX_VALUE, ExpectedLog.Evidence.SEGMENT_LIST, false);
+        return LogRecovery.recover(disk, request, Optional.of(expected));
     }
 
     /** Opens the log that a recovery has found. */

@@ -7,6 +7,7 @@ import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,13 +16,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The slow part of a cut, which any thread may {@link #run}. See {@link LogCuts}. Immutable.
+ * The slow part of a cut, which any thread may {@link #run}. See {@link LogCuts}.
  *
  * @param offset the log's end after the cut
  * @param pieces the parts of segments that the cut removes, ascending. Only the first may begin within its segment
  * @param rewrites how often the log had been compacted or truncated when the task was made
+ * @param replay empty if the producers at {@code offset} are quickly found
  */
-public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piece> pieces, long rewrites) {
+public record CutTask(
+        Path folder,
+        long offset,
+        CutFile.Reason reason,
+        List<Piece> pieces,
+        long rewrites,
+        Optional<ReplayTask> replay) {
     private static final int SPARE_BYTES = 8 << 10;
     private static final int SPARE_BYTES_PER_PIECE = 256;
 
@@ -33,7 +41,7 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
     }
 
     /**
-     * Syncs the segments, and copies the piece that cannot be kept by a rename.
+     * Syncs the segments, copies the piece that cannot be kept by a rename, and runs the replay.
      *
      * @throws StorageFailure when the disk refuses; a {@link Shortage} if it has no room
      */
@@ -46,6 +54,7 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
             try (DiskFile spare = disk.open(spare(), Disk.Mode.CREATE)) {
                 spare.write(0, ByteBuffer.allocate(SPARE_BYTES + pieces.size() * SPARE_BYTES_PER_PIECE));
             }
+            replay.ifPresent(task -> task.run(disk));
         } catch (IOException refused) {
             throw failure(folder, refused);
         }

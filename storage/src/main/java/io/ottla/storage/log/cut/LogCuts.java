@@ -8,9 +8,11 @@ import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,9 +139,8 @@ public final class LogCuts {
         if (next.get().baseOffset() < offset) {
             return Math.max(floor, next.get().baseOffset());
         }
-        long[] end = {floor};
-        segment.forEachBatch(floor, offset, (in, batch, position) -> end[0] = batch.nextOffset());
-        return end[0];
+        return Math.max(
+                floor, segment.headerBefore(offset).map(RecordBatch::nextOffset).orElse(floor));
     }
 
     private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
@@ -157,7 +158,13 @@ public final class LogCuts {
                 pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
             }
         }
-        return new CutTask(log.folder, offset, reason, pieces, coldReads.rewrites());
+        return new CutTask(
+                log.folder,
+                offset,
+                reason,
+                pieces,
+                coldReads.rewrites(),
+                isWhole ? Optional.empty() : ReplayTask.before(offset, log, cutMs));
     }
 
     private boolean removesAll(long offset, CutFile.Reason reason) {
@@ -200,8 +207,13 @@ public final class LogCuts {
         if (removesAll(task.offset(), task.reason())) {
             cutter.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset()), nowMs);
         } else {
-            cutter.truncateTo(task.offset(), nowMs);
+            truncate(task, nowMs);
         }
+    }
+
+    /** Cuts the log and keeps nothing. Of the task, only the replay needs to have run. */
+    public void truncate(CutTask task, long nowMs) {
+        cutter.truncateTo(task.offset(), task.replay(), nowMs);
     }
 
     private void keep(CutTask task, CutTask.Piece piece) throws IOException {

@@ -6,6 +6,8 @@ import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.ReplayTask;
+import java.util.Optional;
 
 /**
  * Truncates a log, and tells the parts that depend on its records. {@link LogCuts} and {@link LogRetention} work with
@@ -36,12 +38,16 @@ public final class LogCutter {
 
     /** Removes all records from {@code offset} on. */
     public void truncateTo(long offset, long nowMs) {
+        truncateTo(offset, Optional.empty(), nowMs);
+    }
+
+    void truncateTo(long offset, Optional<ReplayTask> replay, long nowMs) {
         guard.run("truncating", () -> {
             appender.write();
             reader.forget();
             compactor.noteTruncated(offset);
             if (offset < log.logEndOffset()) {
-                truncation.truncateTo(offset, nowMs);
+                truncation.truncateTo(offset, replay, nowMs);
             } else {
                 // Forgets an epoch in which this broker became leader, but appended nothing.
                 log.epochs.endAt(log.logEndOffset());

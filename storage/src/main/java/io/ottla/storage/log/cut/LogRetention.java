@@ -19,9 +19,12 @@ import org.slf4j.Logger;
 
 /**
  * Deletes the oldest segments of a log. A tiered log deletes only those that are uploaded or lie before its start, and
- * keeps its start. Made for one round, on the log's thread.
+ * keeps its start. Made for one step, on the log's thread.
  */
 public final class LogRetention {
+    /** The most segments that one step deletes. Renaming their files takes some milliseconds. */
+    public static final int STEP_SEGMENTS = 128;
+
     private static final Logger LOG = Loggers.of(LogRetention.class);
 
     private final LogCutter cutter;
@@ -31,6 +34,7 @@ public final class LogRetention {
     private final LogFlusher flusher;
     private final LogTruncation truncation;
     private final ColdReads coldReads;
+    private boolean isStepFull;
 
     /** The choice of the segments that a log without a bucket deletes. */
     private interface Choice {
@@ -49,7 +53,7 @@ public final class LogRetention {
 
     /**
      * Deletes what {@code retention.ms}, {@code retention.bytes} and the log's start allow. Starts a new segment if all
-     * segments have to be deleted. Returns the number of deleted segments.
+     * segments have to be deleted. Returns the number of deleted segments. See {@link #isUnfinished}.
      */
     public int apply(long nowMs) {
         return run(() -> expired(nowMs), nowMs);
@@ -60,9 +64,19 @@ public final class LogRetention {
         return run(() -> closedBeforeStart(nowMs), nowMs);
     }
 
+    /** True if the step has ended at its limit, so that another one should follow soon. */
+    public boolean isUnfinished() {
+        return isStepFull;
+    }
+
     /** Closes the active segment, unless batches are staged or the disk has no room for the next one. */
     public void rollIfIdle(long nowMs) {
         guard.runRepeatable("rolling", () -> appender.rollAtEnd(nowMs));
+    }
+
+    /** True if one step cannot delete all segments before {@code offset}. */
+    public boolean needsStepsUpTo(long offset) {
+        return log.segments.floor(offset) > STEP_SEGMENTS;
     }
 
     /** True if a closed segment lies wholly before the log's start. */
@@ -72,6 +86,7 @@ public final class LogRetention {
 
     /** Batches that wait for a slow disk stay staged, even after a shortage. */
     private int run(Choice choice, long nowMs) {
+        isStepFull = false;
         new LogCuts(cutter, coldReads).expire(nowMs);
         if (cutter.compactor.isRunning()) {
             // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
@@ -92,7 +107,10 @@ public final class LogRetention {
     private int delete(Choice choice, long nowMs) throws IOException {
         TierConfig tier = log.config().tier();
         boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
-        return usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
+        int deleted = usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
+        // A step may hold its last segment back, for a hole at its end.
+        isStepFull = deleted >= STEP_SEGMENTS - 1;
+        return deleted;
     }
 
     /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
@@ -101,16 +119,20 @@ public final class LogRetention {
         if (log.logStartOffset() > active.baseOffset() && active.sizeBytes() > 0) {
             appender.rollAtEnd(nowMs);
         }
-        return Math.max(0, log.segments.floor(log.logStartOffset()));
+        return Math.clamp(log.segments.floor(log.logStartOffset()), 0, STEP_SEGMENTS);
     }
 
     private int expired(long nowMs) throws IOException {
         Retention retention = log.config().cleanup().deletes() ? log.config().retention() : Retention.FOREVER;
-        int due = count(log, retention, nowMs);
+        int due = count(log, retention, STEP_SEGMENTS, nowMs);
         if (!log.health.isRepairable()) {
             return due;
         }
         int count = due > 0 ? confirmed(due, retention, nowMs) : 0;
+        if (count >= STEP_SEGMENTS - 1) {
+            // Only the last step of a round tells if the high watermark stands still.
+            return count;
+        }
         // A busy log always has an uncommitted end. If its records have old timestamps, consumers are still reading
         // them.
         boolean standsStill = log.noteRetentionRound();
@@ -166,11 +188,11 @@ public final class LogRetention {
      * disk would delete records on all replicas.
      */
     private int confirmed(int count, Retention retention, long nowMs) throws IOException {
-        int atAnyAge = count(log, new Retention(-1, retention.retentionBytes()), nowMs);
+        int atAnyAge = count(log, new Retention(-1, retention.retentionBytes()), STEP_SEGMENTS, nowMs);
         for (int i = atAnyAge; i < count; i++) {
             confirmNewest(i, nowMs);
         }
-        int expired = count(log, retention, nowMs);
+        int expired = count(log, retention, STEP_SEGMENTS, nowMs);
         // Missing records may be as young as the segment after them.
         boolean endsInHole = expired > atAnyAge
                 && expired < log.segments.count()
@@ -180,7 +202,7 @@ public final class LogRetention {
     }
 
     private int freeDisk(long nowMs) throws IOException {
-        int expired = expiredLocally(log, nowMs);
+        int expired = Math.min(STEP_SEGMENTS, expiredLocally(log, STEP_SEGMENTS, nowMs));
         // Below the recovery point, the segments' leader epochs are on disk.
         int dispensable = Math.max(
                 0,
@@ -215,8 +237,8 @@ public final class LogRetention {
     }
 
     /** The number of oldest segments that a tiered log gives up once they are uploaded. Damaged ones go early. */
-    public static int expiredLocally(LogState log, long nowMs) throws IOException {
-        int expired = count(log, log.config().tier().localRetention(), nowMs);
+    public static int expiredLocally(LogState log, int countMax, long nowMs) throws IOException {
+        int expired = count(log, log.config().tier().localRetention(), countMax, nowMs);
         int committed = log.segments.floor(limitOf(log));
         for (OffsetRange damage : log.health.damage()) {
             int throughDamage = log.segments.floor(damage.toOffset() - 1) + 1;
@@ -227,10 +249,12 @@ public final class LogRetention {
         return expired;
     }
 
-    private static int count(LogState log, Retention retention, long nowMs) throws IOException {
+    private static int count(LogState log, Retention retention, int countMax, long nowMs) throws IOException {
         return retention.count(
-                log.segments.all(),
+                log.segments.view(),
+                log.segments.sizeBytes(),
                 new Retention.Bounds(log.logStartOffset(), limitOf(log), log.logEndOffset()),
+                countMax,
                 log.environment.expiryMs(nowMs));
     }
 

@@ -11,11 +11,13 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
+import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes records from a log, at its start or at its end. Appended batches stay in memory until they are written. They
@@ -52,7 +54,7 @@ public final class LogTruncation implements LogGuard.Undo {
     }
 
     /** Removes all records from {@code offset} on. */
-    public void truncateTo(long offset, long nowMs) throws IOException {
+    public void truncateTo(long offset, Optional<ReplayTask> replay, long nowMs) throws IOException {
         Invariant.check(offset < log.logEndOffset(), "a truncation lowers the log's end", offset, log.logEndOffset());
         if (offset < log.segments.first().baseOffset()) {
             // A tiered log keeps its start. As a leader, it would otherwise delete the records before the offset.
@@ -64,7 +66,7 @@ public final class LogTruncation implements LogGuard.Undo {
         List<LogSegment> later = log.segments.removeFrom(log.segments.floor(offset) + 1);
         // The last segment goes first, so that a kill at any moment leaves no gap in the log.
         delete(later.reversed(), nowMs);
-        log.snapshots.deleteWhere(snapshot -> snapshot > offset);
+        log.snapshots.deleteAfter(offset);
         if (!later.isEmpty()) {
             // The deletion must be on disk before the active segment is cut. Otherwise, a power failure could bring
             // back the later segments, with a gap before them.
@@ -75,7 +77,7 @@ public final class LogTruncation implements LogGuard.Undo {
         log.epochs.endAt(offset);
         log.health.keepWithin(log.logStartOffset(), offset);
         if (!log.producers.undoFrom(offset)) {
-            rebuildProducers(nowMs);
+            rebuildProducers(replay, nowMs);
         }
         flusher.noteTruncated(offset);
         if (offset == log.logStartOffset()) {
@@ -112,13 +114,18 @@ public final class LogTruncation implements LogGuard.Undo {
         log.segments.active().cutAfter(log.logEndOffset());
         // Keeps an epoch that begins at the log's end. Its leader may have appended nothing yet.
         log.epochs.endAt(log.logEndOffset() + 1);
-        rebuildProducers(nowMs);
+        // A shortage may have interrupted an earlier rebuild.
+        if (log.producers.endOffset() <= log.logEndOffset() || !log.producers.undoFrom(log.logEndOffset())) {
+            rebuildProducers(Optional.empty(), nowMs);
+        }
         log.producers.highWatermarkAdvanced(log.highWatermark());
     }
 
-    private void rebuildProducers(long nowMs) throws IOException {
-        new ProducerReplay(log.producers, log.snapshots, log.health)
-                .rebuild(log.segments.all(), log.logStartOffset(), log.logEndOffset(), nowMs);
+    private void rebuildProducers(Optional<ReplayTask> replay, long nowMs) throws IOException {
+        if (replay.isEmpty() || !replay.get().restoreIn(log)) {
+            new ProducerReplay(log.producers, log.snapshots, log.health)
+                    .rebuild(log.segments, log.logStartOffset(), log.logEndOffset(), nowMs);
+        }
         // The replay may begin before the log's start.
         log.health.keepWithin(log.logStartOffset(), log.logEndOffset());
         log.health.noteProducersRebuilt();
@@ -207,6 +214,7 @@ public final class LogTruncation implements LogGuard.Undo {
         if (segments.isEmpty()) {
             return;
         }
+        log.noteChanged();
         log.ownFiles.beforeRemoval();
         List<Path> files = new ArrayList<>();
         for (LogSegment segment : segments) {

@@ -2,12 +2,9 @@ package io.ottla.storage.log.environment;
 
 import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.log.CutFile;
-import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,47 +60,9 @@ public final class PendingDeletions {
          * @throws StorageFailure when the disk refuses; after a {@link Shortage}, try again later
          */
         public void run(Disk disk) {
-            try {
-                for (Path file : files) {
-                    if (disk.stat(file).kind() == Disk.Kind.FOLDER) {
-                        forceName(disk, file);
-                        deleteFolder(disk, file);
-                    } else {
-                        disk.delete(file);
-                    }
-                }
-            } catch (IOException refused) {
-                throw StorageFailure.of(logDir, "deleting " + files.getLast(), refused);
-            }
-        }
-
-        /** Without this, a power failure could undo the folder's rename, and bring back a log that lacks segments. */
-        private static void forceName(Disk disk, Path folder) throws IOException {
-            try {
-                disk.forceDirectory(folder.getParent());
-            } catch (DiskFullException full) {
-                // The deletion goes on, since it frees the space.
-            }
-        }
-
-        /** Deletes the file with the topic's id last, so that an interrupted deletion can be recognised. */
-        private void deleteFolder(Disk disk, Path folder) throws IOException {
-            boolean keepsFiles = false;
-            for (String name : disk.list(folder)) {
-                if (keptAs.isPresent() && CutFile.isOfReversal(name)) {
-                    keepsFiles = true;
-                } else if (!name.equals(PartitionMetadataFile.NAME)) {
-                    disk.delete(folder.resolve(name));
-                }
-            }
-            disk.delete(folder.resolve(PartitionMetadataFile.NAME));
-            if (keepsFiles) {
-                // No start cleans up under the new name, so the deleted files must not return.
-                disk.forceDirectory(folder);
-                disk.rename(folder, keptAs.orElseThrow());
-                disk.forceDirectory(folder.getParent());
-            } else {
-                disk.delete(folder);
+            RunningDeletion running = new RunningDeletion(this, disk);
+            while (!running.isDone()) {
+                running.next();
             }
         }
     }

@@ -75,7 +75,7 @@ public final class ColdReads {
                 new SegmentCheck.Expected(
                         endOffset,
                         isRetry ? endOffset : Math.min(endOffset, nextDamage(startOffset)),
-                        new LeaderEpochCache(log.epochs.cache().entries()));
+                        log.epochs.cache().copyFor(log.segments.get(index).baseOffset(), endOffset));
         };
         ColdRead.Source source = new ColdRead.Source(
                 log.environment.disk(), log.folder, log.segments.get(index).facts(), expected, check, rewrites());

@@ -130,7 +130,9 @@ public final class LogReader {
     public List<AbortedTransaction> aborted(long fromOffset, long toOffset) throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         boolean complete = false;
-        for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count() && !complete; i++) {
+        for (int i = Math.max(0, log.segments.floor(fromOffset));
+                i < log.segments.count() && !complete;
+                i = log.segments.nextWithAborted(i)) {
             complete = log.segments.get(i).collectAborted(fromOffset, toOffset, found);
         }
         return found;

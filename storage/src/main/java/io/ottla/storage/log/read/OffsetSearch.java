@@ -16,6 +16,7 @@ import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 
@@ -29,9 +30,13 @@ public final class OffsetSearch {
      */
     private static final int BYTES_READ_MAX = 4 << 20;
 
+    /** The same for time indexes. The first search after a start reads the end of each one that it passes. */
+    private static final int INDEXES_READ_MAX = 256;
+
     private final LogState log;
     private final LogGuard guard;
     private long bytesRead;
+    private int indexesRead;
 
     public OffsetSearch(LogState log, LogGuard guard) {
         this.log = log;
@@ -55,9 +60,14 @@ public final class OffsetSearch {
 
     private TimestampSearch search(long timestampMs, long fromOffset) throws IOException {
         bytesRead = 0;
+        indexesRead = 0;
         long startOffset = Math.max(fromOffset, log.logStartOffset());
-        for (int i = Math.max(0, log.segments.floor(startOffset)); i < log.segments.count(); i++) {
+        int first = Math.max(0, log.segments.floor(startOffset));
+        for (int i = first; i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);
+            if (!mayLookAt(segment)) {
+                return new TimestampSearch.Unfinished(segment.baseOffset());
+            }
             if (segment.maxTimestamp() >= timestampMs) {
                 TimestampSearch result = search(segment, timestampMs, startOffset);
                 if (!(result instanceof TimestampSearch.NothingFound)) {
@@ -66,6 +76,28 @@ public final class OffsetSearch {
             }
         }
         return new TimestampSearch.NothingFound();
+    }
+
+    private boolean mayLookAt(LogSegment segment) {
+        return segment.knowsMaxTimestamp() || indexesRead++ < INDEXES_READ_MAX;
+    }
+
+    /**
+     * Reads a few more time indexes, for a search that cannot pause, such as {@link #maxTimestamp}. Returns the offset to
+     * go on from, or empty when the largest timestamps of all segments are in memory.
+     */
+    public OptionalLong loadTimestamps(long fromOffset) {
+        return guard.runRepeatable("searching", () -> {
+            indexesRead = 0;
+            for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count(); i++) {
+                LogSegment segment = log.segments.get(i);
+                if (!mayLookAt(segment)) {
+                    return OptionalLong.of(segment.baseOffset());
+                }
+                segment.maxTimestamp();
+            }
+            return OptionalLong.empty();
+        });
     }
 
     private TimestampSearch search(LogSegment segment, long timestampMs, long startOffset) throws IOException {
@@ -122,7 +154,7 @@ public final class OffsetSearch {
     /** The largest timestamp in the last segment that has batches; -1 when there is none. */
     public long lastTimestamp() {
         return guard.runRepeatable("searching", () -> {
-            for (LogSegment segment : log.segments.all().reversed()) {
+            for (LogSegment segment : log.segments.view().reversed()) {
                 if (segment.sizeBytes() > 0) {
                     return segment.maxTimestamp();
                 }
@@ -138,7 +170,7 @@ public final class OffsetSearch {
 
     private Optional<FoundOffset> findMaxTimestamp() throws IOException {
         LogSegment newest = log.segments.first();
-        for (LogSegment segment : log.segments.all()) {
+        for (LogSegment segment : log.segments.view()) {
             if (segment.maxTimestamp() > newest.maxTimestamp()) {
                 newest = segment;
             }

@@ -33,6 +33,9 @@ final class EpochRecovery {
     /** Entries of the file that may be from before the last truncation. The batches decide which of them are right. */
     private List<EpochEntry> doubtful = List.of();
 
+    /** The number of doubtful entries that lie before the batches still to be read. */
+    private int passed;
+
     /** The end of the last batch that was read. */
     private long readUpTo;
 
@@ -83,6 +86,7 @@ final class EpochRecovery {
                 .filter(entry -> entry.startOffset() >= offset)
                 .toList();
         readUpTo = offset;
+        passed = 0;
         first = null;
         changed |= epochs.truncateFromEnd(offset);
     }
@@ -110,7 +114,8 @@ final class EpochRecovery {
 
     /** True if neither the file nor an earlier batch has this epoch or a later one. */
     boolean isNew(int epoch) {
-        return epoch > latestEpoch() && doubtful.stream().allMatch(entry -> entry.epoch() < epoch);
+        return epoch > latestEpoch()
+                && (doubtful.isEmpty() || doubtful.getLast().epoch() < epoch);
     }
 
     private int latestEpoch() {
@@ -126,9 +131,9 @@ final class EpochRecovery {
      * uncommitted records.
      */
     private void restoreInGap(int epochMax, long gapEnd) {
-        for (EpochEntry entry : doubtful) {
-            boolean isInGap = entry.startOffset() >= readUpTo && entry.startOffset() < gapEnd;
-            if (isInGap && entry.epoch() > latestEpoch() && entry.epoch() <= epochMax) {
+        for (; passed < doubtful.size() && doubtful.get(passed).startOffset() < gapEnd; passed++) {
+            EpochEntry entry = doubtful.get(passed);
+            if (entry.startOffset() >= readUpTo && entry.epoch() > latestEpoch() && entry.epoch() <= epochMax) {
                 epochs.assign(entry.epoch(), entry.startOffset());
             }
         }
@@ -146,21 +151,53 @@ final class EpochRecovery {
      * @param firstOffset the first offset that can be read
      */
     void settle(Segments segments, long firstOffset, long logEndOffset) throws IOException {
-        // The file loses its first epochs when the log's start moves up. After a kill, the log may begin at the old
-        // start again.
-        boolean incomplete =
-                logEndOffset > firstOffset && epochs.epochForOffset(firstOffset).isEmpty();
-        if (fileLost || incomplete || isContradicted(segments, firstOffset, logEndOffset)) {
-            changed = true;
-            rereadFrom(0);
-            for (LogSegment segment : segments.all()) {
-                segment.forEachBatch(segment.baseOffset(), logEndOffset, (in, batch, position) -> note(batch));
-            }
-        }
+        changed |= fileLost;
         // Records may also be missing at the end of the log.
         restoreInGap(Integer.MAX_VALUE, logEndOffset);
+        if (!completeStart(segments, firstOffset, logEndOffset)
+                || isContradicted(segments, firstOffset, logEndOffset)) {
+            reread(segments, logEndOffset);
+            restoreInGap(Integer.MAX_VALUE, logEndOffset);
+        }
         changed |= epochs.truncateFromEnd(logEndOffset);
         changed |= epochs.truncateFromStart(folder.request().logStartOffset());
+    }
+
+    /**
+     * Reads the batches before the first entry, if they have epochs. The file loses its first epochs when the log's start
+     * moves up, and after a kill the log may begin at the old start again. The copy of a compacted log has no such batches.
+     *
+     * @return false if these batches do not lead up to the first entry
+     */
+    private boolean completeStart(Segments segments, long firstOffset, long logEndOffset) throws IOException {
+        EpochEntry known = epochs.entries().stream().findFirst().orElse(new EpochEntry(0, logEndOffset));
+        long knownOffset = Math.min(known.startOffset(), logEndOffset);
+        if (knownOffset <= firstOffset || !(fileLost || hasEpochBefore(knownOffset, segments))) {
+            return true;
+        }
+        reread(segments, Math.min(knownOffset + 1, logEndOffset));
+        boolean fits = knownOffset == logEndOffset || latestEpoch() <= known.epoch();
+        restoreInGap(Integer.MAX_VALUE, logEndOffset);
+        return fits;
+    }
+
+    /** Batches without an epoch are older than all others, so the last batch decides. */
+    private static boolean hasEpochBefore(long offset, Segments segments) throws IOException {
+        for (int i = segments.floor(offset - 1); i >= 0; i--) {
+            Optional<RecordBatch> last = segments.get(i).headerBefore(offset);
+            if (last.isPresent()) {
+                return last.get().partitionLeaderEpoch() != RecordBatch.NO_LEADER_EPOCH;
+            }
+        }
+        return false;
+    }
+
+    private void reread(Segments segments, long endOffset) throws IOException {
+        changed = true;
+        rereadFrom(0);
+        for (LogSegment segment : segments.view().subList(0, segments.floor(endOffset - 1) + 1)) {
+            segment.forEachBatch(segment.baseOffset(), endOffset, (in, batch, position) -> note(batch));
+        }
     }
 
     private boolean isContradicted(Segments segments, long firstOffset, long logEndOffset) throws IOException {

@@ -10,6 +10,7 @@ import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
 import io.ottla.storage.log.state.FirstSegmentMark;
 import io.ottla.storage.log.state.OwnFiles;
+import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.segment.LogSegment;
@@ -26,7 +27,7 @@ record FolderFacts(
         RecoveryRequest request,
         boolean hasOtherReplicas,
         ExpectedLog expected,
-        OwnFiles.SegmentList list,
+        SegmentList list,
         boolean hasUnusableList,
         LeftoverFiles.Remains files,
         long markedStartOffset,
@@ -44,7 +45,7 @@ record FolderFacts(
             finishCreation(disk, request.folder());
         }
         boolean isKept = expected.evidence() == Evidence.SEGMENT_LIST;
-        var list = OwnFiles.takeList(disk, request.folder(), all, isKept);
+        var list = SegmentList.take(disk, request.folder(), all, isKept);
         boolean isMarkKept = expected.evidence().hasFirstSegment();
         long firstSegment = FirstSegmentMark.take(disk, request.folder(), all, isMarkKept);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);

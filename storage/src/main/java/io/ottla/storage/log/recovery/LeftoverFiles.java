@@ -12,8 +12,10 @@ import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 
@@ -66,7 +68,7 @@ final class LeftoverFiles {
             clearReplacements(found);
             found = list();
         }
-        List<SegmentFileName> kept = withoutOrphans(found, all);
+        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted));
         // These go last. After another crash, index files without them would tell of a lost segment.
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
@@ -133,7 +135,7 @@ final class LeftoverFiles {
         disk.forceDirectory(folder);
     }
 
-    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, List<String> all) throws IOException {
+    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted) throws IOException {
         NavigableSet<Long> logs = new TreeSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
 
@@ -146,7 +148,7 @@ final class LeftoverFiles {
                 kept.add(name);
             }
         }
-        orphaned.removeIf(baseOffset -> all.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
+        orphaned.removeIf(baseOffset -> deleted.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
         orphaned.forEach(baseOffset -> warnOfMissingLog(baseOffset, logs));
         return kept;
     }

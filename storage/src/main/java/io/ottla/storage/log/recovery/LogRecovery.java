@@ -83,7 +83,7 @@ public final class LogRecovery {
         this.request = folder.request();
         this.folder = folder;
         this.health = new LogHealth(folder.expected().condition());
-        this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
+        this.files = FilePool.forProbes(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, folder, files);
         this.epochs = new EpochRecovery(disk, folder, health);
         this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT), health);
@@ -472,7 +472,7 @@ public final class LogRecovery {
                 segments.all().stream().map(LogSegment::facts).toList(),
                 producers.snapshotOffsets(),
                 folder.files().cutFiles(),
-                !repaired && !epochs.haveChanged(),
+                !repaired && !epochs.haveChanged() && producers.areStored(segments),
                 folder.isListed(segments),
                 folder.markedStartOffset(),
                 folder.markedFirstSegment(),

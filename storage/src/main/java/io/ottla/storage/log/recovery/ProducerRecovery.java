@@ -53,6 +53,11 @@ final class ProducerRecovery {
         return producers;
     }
 
+    /** True if the next start need not read batches to know the producers. */
+    boolean areStored(Segments segments) {
+        return segments.sizeBytes() == 0 || snapshots.has(producers.endOffset());
+    }
+
     List<Long> snapshotOffsets() {
         return snapshots.offsets();
     }
@@ -129,7 +134,7 @@ final class ProducerRecovery {
             producers.advanceTo(baseOffset);
         } else {
             new ProducerReplay(producers, snapshots, health)
-                    .rebuild(segments.all().subList(0, index), request.logStartOffset(), baseOffset, request.nowMs());
+                    .rebuild(segments, request.logStartOffset(), baseOffset, request.nowMs());
         }
         upToDate = true;
         compacted = false;
@@ -158,7 +163,7 @@ final class ProducerRecovery {
         snapshots.deleteWhere(offset -> offset > logEndOffset || offset == unconfirmedOffset);
         if (!upToDate) {
             new ProducerReplay(producers, snapshots, health)
-                    .rebuild(segments.all(), firstOffset, logEndOffset, request.nowMs());
+                    .rebuild(segments, firstOffset, logEndOffset, request.nowMs());
         }
         producers.advanceTo(logEndOffset);
         producers.logStartAdvanced(firstOffset);

@@ -14,6 +14,7 @@ import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -39,7 +40,7 @@ final class SegmentInspection {
         this.disk = disk;
         this.request = folder.request();
         this.files = files;
-        this.names = Set.copyOf(folder.files().names());
+        this.names = new HashSet<>(folder.files().names());
         this.abortedChecksums = folder.list().abortedChecksums();
     }
 

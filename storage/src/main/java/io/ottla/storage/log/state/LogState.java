@@ -19,9 +19,10 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * The state that the parts of a {@code PartitionLog} share. Only its own methods set its fields.
@@ -42,6 +43,9 @@ public final class LogState {
     public final OwnFiles ownFiles;
     public StoredMarks marks;
     private List<CutFile> cutFiles;
+    /** Null unless the cut files have changed since {@link #cutFiles} was built. A cut changes one for each segment. */
+    private Set<CutFile> changedCutFiles;
+
     private LogConfig config;
     private long logStartOffset;
     private long logEndOffset;
@@ -356,15 +360,26 @@ public final class LogState {
     // Cut files.
 
     public List<CutFile> cutFiles() {
+        if (changedCutFiles != null) {
+            cutFiles = List.copyOf(changedCutFiles);
+            changedCutFiles = null;
+        }
         return cutFiles;
     }
 
     public void addCutFile(CutFile file) {
-        cutFiles = Stream.concat(cutFiles.stream(), Stream.of(file)).toList();
+        changedCutFiles().add(file);
     }
 
     public void forgetCutFile(CutFile file) {
-        cutFiles = cutFiles.stream().filter(other -> !other.equals(file)).toList();
+        changedCutFiles().remove(file);
+    }
+
+    private Set<CutFile> changedCutFiles() {
+        if (changedCutFiles == null) {
+            changedCutFiles = new LinkedHashSet<>(cutFiles);
+        }
+        return changedCutFiles;
     }
 
     // Failures.

@@ -1,27 +1,19 @@
 package io.ottla.storage.log.state;
 
-import io.ottla.storage.checkpoint.SealedText;
-import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
-import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.OptionalInt;
 
 /**
  * Keeps the files in a log's folder that Kafka does not have. None needs an fsync, because file systems keep the
@@ -31,6 +23,7 @@ import java.util.function.Consumer;
  * still grows, and is listed with size 0. A start compares the folder with the list. The offsets alone would not show a
  * loss, since compaction leaves gaps, too. The list never names records that the log has removed on purpose: the log
  * takes them off the list first. Each list replaces the last one in one step, so that a kill leaves one of them.
+ * A long list is kept as {@link SegmentListChanges}.
  *
  * <p>The empty file {@code log-start-<offset>} marks the start of a tiered log. After a kill, the checkpoint may have an
  * earlier start, and the first segment does not correct it. Deleted records would then count as missing from the bucket.
@@ -40,8 +33,6 @@ import java.util.function.Consumer;
 public final class OwnFiles {
     public static final String LIST = "segment-list";
 
-    private static final String NEXT_LIST = LIST + ".tmp";
-    private static final String ABORTED = "aborted";
     private static final String MARK = "log-start-";
 
     private final LogState log;
@@ -52,85 +43,12 @@ public final class OwnFiles {
     /** The write that lists or marks the present segments; null if there is none. */
     private BackgroundWrite listing;
 
+    /** Null while the list is a plain one. */
+    private SegmentListChanges changes;
+
     private long markedStartOffset;
     private boolean mayBecomeTiered;
     private Optional<GapSource> gapSource;
-
-    /**
-     * @param sizes by base offset
-     * @param abortedChecksums those of the transaction indexes, by base offset, in lines that end with {@value #ABORTED}.
-     *     A log with one segment has these lines too. The last segment's checksum holds only after a clean stop
-     */
-    public record SegmentList(NavigableMap<Long, Integer> sizes, Map<Long, Integer> abortedChecksums) {
-        /** The listed size of a lost segment. No segment with a batch is that short. */
-        private static final int LOST_BYTES = 1;
-
-        static SegmentList empty() {
-            return new SegmentList(new TreeMap<>(), new TreeMap<>());
-        }
-
-        static SegmentList of(Segments segments) {
-            SegmentList list = empty();
-            for (LogSegment segment : segments.all()) {
-                SegmentFacts facts = segment.facts();
-                if (segments.count() > 1) {
-                    list.sizes.put(facts.baseOffset(), segment == segments.active() ? 0 : segment.sizeBytes());
-                }
-                if (facts.abortedEntries() > 0) {
-                    list.abortedChecksums.put(facts.baseOffset(), facts.abortedChecksum());
-                }
-            }
-            return list;
-        }
-
-        /** Takes off the segments with base offsets from the first to the last. */
-        private void remove(long firstOffset, long lastOffset) {
-            sizes.subMap(firstOffset, true, lastOffset, true).clear();
-            abortedChecksums.keySet().removeIf(offset -> offset >= firstOffset && offset <= lastOffset);
-        }
-
-        /**
-         * Lists a lost segment, before an empty one takes its place. If the broker ends before the ledger has the
-         * damage, the next start finds that segment too short.
-         */
-        public void storeLost(long baseOffset, Disk disk, Path folder) throws IOException {
-            if (sizes.getOrDefault(baseOffset, 0) == LOST_BYTES) {
-                return;
-            }
-            sizes.put(baseOffset, LOST_BYTES);
-            store(disk, folder);
-        }
-
-        private void keepOnlyLost(List<String> names) {
-            abortedChecksums.clear();
-            sizes.values().removeIf(sizeBytes -> sizeBytes != LOST_BYTES);
-            sizes.keySet().removeIf(offset -> !names.contains(SegmentFileName.of(offset, SegmentFileName.Kind.LOG)));
-        }
-
-        private void store(Disk disk, Path folder) throws IOException {
-            try {
-                AtomicFile.replace(disk, folder.resolve(LIST), SealedText.format(lines()));
-            } catch (ShortageException shortage) {
-                overwriteList(disk, folder.resolve(LIST), SealedText.format(lines()));
-            }
-        }
-
-        private List<String> lines() {
-            List<String> lines = new ArrayList<>();
-            sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
-            abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
-            return lines;
-        }
-
-        public boolean isEmpty() {
-            return sizes.isEmpty() && abortedChecksums.isEmpty();
-        }
-
-        public boolean isUpToDate(Segments segments) {
-            SegmentList due = of(segments);
-            return sizes.equals(due.sizes) && abortedChecksums.equals(due.abortedChecksums);
-        }
-    }
 
     OwnFiles(LogState log, RecoveredFiles found) {
         this.log = log;
@@ -138,29 +56,6 @@ public final class OwnFiles {
         this.listedSegments = found.isListed() ? found.segments().size() : 0;
         this.markedStartOffset = found.markedStartOffset();
         this.gapSource = found.gapSource();
-    }
-
-    /**
-     * Reads the list in a folder with these files. The result is empty if the list is missing or damaged.
-     *
-     * @param isKept false if another broker, such as Kafka, may have changed the log since. The list then keeps
-     *     only the losses that an interrupted start has found
-     */
-    public static SegmentList takeList(Disk disk, Path folder, List<String> names, boolean isKept) throws IOException {
-        SegmentList list = SegmentList.empty();
-        if (names.contains(LIST)) {
-            for (List<String> words : AtomicFile.read(disk, folder.resolve(LIST))
-                    .flatMap(SealedText::parse)
-                    .orElse(List.of())) {
-                Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecksums : list.sizes;
-                values.put(Long.parseLong(words.get(0)), Integer.parseInt(words.get(1)));
-            }
-            if (!isKept && !list.isEmpty()) {
-                list.keepOnlyLost(names);
-                list.store(disk, folder);
-            }
-        }
-        return list;
     }
 
     /** The marked start in a folder with these files; 0 if there is none. */
@@ -199,41 +94,46 @@ public final class OwnFiles {
 
     /** Lists the segments that remain. Call this before the files of removed segments are deleted. */
     public void beforeRemoval() throws IOException {
-        listMeanwhile(list -> {});
+        listMeanwhile(List.of());
     }
 
     /** Lists what a cut at this position of a segment leaves. Call this before the files change. */
     public void beforeCut(long baseOffset, int position) throws IOException {
-        listMeanwhile(list -> {
-            list.remove(baseOffset, Long.MAX_VALUE);
-            if (position > 0) {
-                list.sizes.put(baseOffset, 0);
-            }
-        });
+        listInstead(baseOffset, Long.MAX_VALUE, position > 0 ? OptionalInt.of(0) : OptionalInt.empty());
     }
 
     /** Lists only what holds both before and after {@code cleaned} replaces the {@code old} segments. */
     public void beforeSwap(List<LogSegment> old, SegmentFacts cleaned) throws IOException {
-        listMeanwhile(list -> {
-            list.remove(cleaned.baseOffset(), old.getLast().baseOffset());
-            list.sizes.put(
-                    cleaned.baseOffset(),
-                    Math.min(cleaned.sizeBytes(), old.getFirst().sizeBytes()));
-        });
+        int sizeBytes = Math.min(cleaned.sizeBytes(), old.getFirst().sizeBytes());
+        listInstead(cleaned.baseOffset(), old.getLast().baseOffset(), OptionalInt.of(sizeBytes));
+    }
+
+    /** Lists one segment of this size, or none, in place of those with base offsets from the first to the last. */
+    private void listInstead(long firstOffset, long lastOffset, OptionalInt sizeBytes) throws IOException {
+        List<String> edit = new ArrayList<>(List.of(SegmentList.removal(firstOffset, lastOffset)));
+        sizeBytes.ifPresent(size -> edit.add(SegmentList.line(firstOffset, size)));
+        listMeanwhile(edit);
+        if (changes != null) {
+            changes.noteOutdated(firstOffset, lastOffset);
+        }
     }
 
     /** Writes a list that serves until {@link #afterChange()}. */
-    private void listMeanwhile(Consumer<SegmentList> change) throws IOException {
+    private void listMeanwhile(List<String> edit) throws IOException {
         awaitListing();
         listedSegments = 0;
+        if (isLong()) {
+            writeOfChanges(edit).run();
+            return;
+        }
         SegmentList list = SegmentList.empty();
         if (log.health.isRepairable() && log.segments.count() > 1) {
             list = presentList();
             // A truncation may follow.
-            list.abortedChecksums.remove(log.segments.active().baseOffset());
-            change.accept(list);
+            list.abortedChecksums().remove(log.segments.active().baseOffset());
+            edit.forEach(list::apply);
         }
-        writeList(list, firstToMark());
+        writeOf(list).run();
     }
 
     private void awaitListing() throws IOException {
@@ -243,11 +143,12 @@ public final class OwnFiles {
         }
     }
 
-    /** Adds the last segment's aborted transactions to the list. */
+    /** Leaves a plain list, with the last segment's aborted transactions. */
     public void atClose() throws IOException {
-        if (log.segments.active().facts().abortedEntries() > 0) {
-            listedSegments = 0;
-            afterChange();
+        if (changes != null
+                || (log.health.isRepairable() && log.segments.active().facts().abortedEntries() > 0)) {
+            awaitListing();
+            writeOf(presentList()).run();
         }
     }
 
@@ -256,7 +157,7 @@ public final class OwnFiles {
         if (isListDue()) {
             awaitListing();
             listedSegments = log.segments.count();
-            writeList(presentList(), firstToMark());
+            writeOfPresent().run();
         }
     }
 
@@ -265,19 +166,17 @@ public final class OwnFiles {
         if (!isListDue()) {
             return;
         }
-        SegmentList list = presentList();
-        long first = firstToMark();
+
         listing = write;
-        write.add(() -> writeList(list, first), () -> {
+        write.add(writeOfPresent(), () -> {
             listedSegments = listing == write ? log.segments.count() : 0;
             listing = null;
         });
     }
 
-    /** Leaves out the segment after each gap in doubt, so that the next start doubts it again. */
     private SegmentList presentList() {
         SegmentList list = SegmentList.of(log.segments);
-        log.health.doubtedGaps().forEach(gap -> list.sizes.remove(gap.toOffset()));
+        list.leaveOutDoubted(log.health);
         return list;
     }
 
@@ -285,41 +184,45 @@ public final class OwnFiles {
         return listedSegments != log.segments.count() && log.health.isRepairable();
     }
 
-    private void writeList(SegmentList list, long first) throws IOException {
-        if (firstSegment.exists() || !list.sizes.isEmpty()) {
-            firstSegment.moveTo(first);
-        }
-        List<String> lines = list.lines();
-        Disk disk = log.environment.disk();
-        Path path = log.folder.resolve(LIST);
-        if (lines.isEmpty()) {
-            disk.delete(path);
-            return;
-        }
-        Path next = log.folder.resolve(NEXT_LIST);
-        try {
-            // A kill may have left a longer one.
-            disk.delete(next);
-            try (DiskFile file = disk.open(next, Disk.Mode.CREATE)) {
-                file.write(0, SealedText.format(lines));
-            }
-            disk.rename(next, path);
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(next);
-            overwriteList(disk, path, SealedText.format(lines));
-        }
+    /** An unchanged log keeps a plain list, since its stop writes nothing. */
+    private boolean isLong() {
+        return log.segments.count() >= SegmentListChanges.SEGMENTS_MIN
+                && log.health.isRepairable()
+                && log.changed()
+                && (changes == null || changes.mayGoOn());
     }
 
-    /** Uses the room of the last list. Without the fsync, a power failure could bring that one back. */
-    private static void overwriteList(Disk disk, Path path, ByteBuffer text) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
-            int sizeBytes = text.remaining();
-            file.write(0, text);
-            file.truncate(sizeBytes);
-            file.force();
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(path);
+    private BackgroundWrite.Step writeOfPresent() {
+        return isLong() ? writeOfChanges(List.of()) : writeOf(presentList());
+    }
+
+    private BackgroundWrite.Step writeOfChanges(List<String> edit) {
+        if (changes == null) {
+            changes = new SegmentListChanges(log);
+            log.segments.reportTo(changes);
         }
+        BackgroundWrite.Step append = changes.prepare(edit);
+        long first = firstToMark();
+        return () -> {
+            firstSegment.moveTo(first);
+            append.run();
+        };
+    }
+
+    private BackgroundWrite.Step writeOf(SegmentList list) {
+        boolean hadChanges = changes != null;
+        changes = null;
+        log.segments.reportTo(null);
+        long first = firstToMark();
+        return () -> {
+            if (firstSegment.exists() || !list.sizes().isEmpty()) {
+                firstSegment.moveTo(first);
+            }
+            SegmentList.write(log.environment.disk(), log.folder, list.lines());
+            if (hadChanges) {
+                log.environment.disk().delete(log.folder.resolve(SegmentListChanges.NAME));
+            }
+        };
     }
 
     /** Marks the start of a log that is, was or may become tiered. After a shortage, the next call tries again. */

@@ -9,7 +9,6 @@ import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,26 +32,35 @@ public final class ProducerReplay implements BatchVisitor {
     public static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
         ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
         new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
-                .rebuild(log.segments.all(), log.logStartOffset(), offset, 0);
+                .rebuild(log.segments, log.logStartOffset(), offset, 0);
         return then.snapshot();
     }
 
     /** Replaces the producer state by the one at {@code endOffset}. */
-    public void rebuild(List<LogSegment> segments, long logStartOffset, long endOffset, long nowMs) throws IOException {
+    public void rebuild(Segments segments, long logStartOffset, long endOffset, long nowMs) throws IOException {
+        rebuildFrom(snapshots.newest(endOffset), segments, logStartOffset, endOffset, nowMs);
+    }
+
+    void rebuildFrom(
+            Optional<ProducerSnapshotFiles.Loaded> snapshot,
+            Segments segments,
+            long logStartOffset,
+            long endOffset,
+            long nowMs)
+            throws IOException {
         this.nowMs = nowMs;
-        Optional<ProducerSnapshotFiles.Loaded> snapshot = snapshots.newest(endOffset);
         if (snapshot.isPresent()) {
             producers.restore(snapshot.get().snapshot(), snapshot.get().offset());
         } else {
             producers.clear(logStartOffset);
         }
-        for (LogSegment segment : segments) {
-            // Begins at the snapshot, even if that is before the log's start. The batches in between may end
-            // transactions that are open in the snapshot.
-            long from = producers.endOffset();
-            if (from < endOffset && segment.baseOffset() < endOffset) {
-                segment.forEachBatch(from, endOffset, this);
-            }
+        // Begins at the snapshot, even if that is before the log's start. The batches in between may end
+        // transactions that are open in the snapshot.
+        int last = segments.floor(endOffset - 1);
+        for (int i = Math.max(0, segments.floor(producers.endOffset()));
+                i <= last && producers.endOffset() < endOffset;
+                i++) {
+            segments.get(i).forEachBatch(producers.endOffset(), endOffset, this);
         }
         producers.advanceTo(endOffset);
         producers.logStartAdvanced(logStartOffset);

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -34,25 +33,29 @@ public final class ProducerSnapshotFiles {
 
     private final Disk disk;
     private final Path folder;
-    /** Ascending. An array saves memory when there are very many partitions. */
-    private long[] offsets;
+    private final SortedOffsets offsets;
 
     public ProducerSnapshotFiles(Disk disk, Path folder, Collection<Long> offsets) {
         this.disk = disk;
         this.folder = folder;
-        this.offsets = offsets.stream().mapToLong(Long::longValue).sorted().toArray();
+        this.offsets = new SortedOffsets(offsets);
     }
 
     public List<Long> offsets() {
-        return LongStream.of(offsets).boxed().toList();
+        return LongStream.of(offsets.toArray()).boxed().toList();
     }
 
     public boolean has(long offset) {
-        return Arrays.binarySearch(offsets, offset) >= 0;
+        return offsets.contains(offset);
     }
 
     public OptionalLong newestOffset() {
-        return offsets.length == 0 ? OptionalLong.empty() : OptionalLong.of(offsets[offsets.length - 1]);
+        return floor(Long.MAX_VALUE);
+    }
+
+    /** The offset of the newest snapshot at {@code offset} or before. */
+    public OptionalLong floor(long offset) {
+        return offsets.floor(offset);
     }
 
     /** True if the file at {@code offset} has exactly this state. */
@@ -106,35 +109,20 @@ public final class ProducerSnapshotFiles {
     }
 
     private void remember(long offset) {
-        int place = Arrays.binarySearch(offsets, offset);
-        if (place < 0) {
-            offsets = with(offset, -place - 1);
-        }
-    }
-
-    private long[] with(long offset, int place) {
-        long[] more = Arrays.copyOf(offsets, offsets.length + 1);
-        System.arraycopy(offsets, place, more, place + 1, offsets.length - place);
-        more[place] = offset;
-        return more;
-    }
-
-    private void forget(long offset) {
-        offsets = LongStream.of(offsets).filter(known -> known != offset).toArray();
+        offsets.add(offset);
     }
 
     /** The newest readable snapshot at {@code offset} or before. Damaged ones are deleted. */
     public Optional<Loaded> newest(long offset) throws IOException {
-        long[] known = offsets;
-        for (int i = known.length - 1; i >= 0; i--) {
-            if (known[i] > offset) {
-                continue;
-            }
+        for (OptionalLong known = floor(offset); known.isPresent(); known = floor(offset)) {
             try {
-                return Optional.of(new Loaded(known[i], read(known[i])));
+                return Optional.of(new Loaded(known.getAsLong(), read(known.getAsLong())));
             } catch (ProducerSnapshot.Corrupt | NoSuchFileException unreadable) {
-                LOG.warn("Deleting the damaged producer snapshot {}: {}", path(known[i]), unreadable.getMessage());
-                delete(known[i]);
+                LOG.warn(
+                        "Deleting the damaged producer snapshot {}: {}",
+                        path(known.getAsLong()),
+                        unreadable.getMessage());
+                delete(known.getAsLong());
             }
         }
         return Optional.empty();
@@ -143,7 +131,7 @@ public final class ProducerSnapshotFiles {
     /** A snapshot with its offset. */
     record Loaded(long offset, ProducerSnapshot snapshot) {}
 
-    private ProducerSnapshot read(long offset) throws IOException, ProducerSnapshot.Corrupt {
+    ProducerSnapshot read(long offset) throws IOException, ProducerSnapshot.Corrupt {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.READ)) {
             return ProducerSnapshot.readFrom(file);
         }
@@ -151,23 +139,30 @@ public final class ProducerSnapshotFiles {
 
     /** Deletes the snapshots whose offsets pass the test {@code which}. */
     public void deleteWhere(LongPredicate which) throws IOException {
-        for (long offset : offsets) {
+        for (long offset : offsets.toArray()) {
             if (which.test(offset)) {
                 delete(offset);
             }
         }
     }
 
+    /** Deletes the snapshots above {@code offset}. */
+    public void deleteAfter(long offset) throws IOException {
+        while (newestOffset().orElse(offset) > offset) {
+            delete(newestOffset().getAsLong());
+        }
+    }
+
     private void delete(long offset) throws IOException {
         disk.delete(path(offset));
-        forget(offset);
+        offsets.remove(offset);
     }
 
     /** Renames the snapshot at {@code offset}, if there is one, to {@code .deleted}; returns the new name. */
     public List<Path> markDeleted(long offset) throws IOException {
         List<Path> marked = new ArrayList<>(1);
         if (has(offset)) {
-            forget(offset);
+            offsets.remove(offset);
             Path name = folder.resolve(SegmentFileName.of(offset, Kind.PRODUCER_SNAPSHOT, Stage.DELETED));
             DeletedName.give(disk, path(offset), name).ifPresent(marked::add);
         }

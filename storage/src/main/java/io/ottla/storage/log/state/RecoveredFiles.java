@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param snapshots the offsets of the producer snapshots, ascending
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
- * @param isListed true if the {@link OwnFiles.SegmentList} and the {@link FirstSegmentMark} need no update
+ * @param isListed true if the {@link SegmentList} and the {@link FirstSegmentMark} need no update
  * @param markedStartOffset the start that {@link OwnFiles} has marked; 0 without a mark
  * @param markedFirstSegment the offset in the {@link FirstSegmentMark}
  * @param recoveredMs when the recovery ran

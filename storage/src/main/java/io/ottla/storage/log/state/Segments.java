@@ -6,6 +6,7 @@ import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.segment.LogSegment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -21,6 +22,12 @@ public final class Segments {
 
     /** Null unless the log is open. */
     private Account account;
+
+    /** Null until the totals are needed, and again after a truncation. */
+    private ClosedSegments closed;
+
+    /** Null unless the log's list of segments is long. */
+    private SegmentListChanges changes;
 
     /** Counts the segments against a budget until they are {@linkplain #close closed}. */
     void countIn(StateBudget budget) {
@@ -72,6 +79,22 @@ public final class Segments {
         return List.copyOf(list);
     }
 
+    /** Like {@link #all}, without a copy. Valid until the segments change. */
+    public List<LogSegment> view() {
+        return Collections.unmodifiableList(list);
+    }
+
+    /** @param listener null to end the reports */
+    void reportTo(SegmentListChanges listener) {
+        changes = listener;
+    }
+
+    private void report(long firstOffset, long lastOffset) {
+        if (changes != null) {
+            changes.noteOutdated(firstOffset, lastOffset);
+        }
+    }
+
     public void add(LogSegment segment) {
         if (!list.isEmpty()) {
             Invariant.check(
@@ -79,6 +102,9 @@ public final class Segments {
                     "a new segment has a higher base offset than the last one",
                     segment.baseOffset(),
                     active().baseOffset());
+            if (closed != null) {
+                closed.add(active());
+            }
         }
         list.add(segment);
         recount();
@@ -114,8 +140,11 @@ public final class Segments {
                 "a compacted segment begins where the replaced ones do",
                 replacement.baseOffset(),
                 replaced.getFirst().baseOffset());
-        replaced.clear();
+        remove(index, index + count);
         list.add(index, replacement);
+        if (closed != null) {
+            closed.add(replacement);
+        }
         replacements++;
         recount();
     }
@@ -129,27 +158,50 @@ public final class Segments {
 
     /** Removes and returns the first {@code count} segments. */
     public List<LogSegment> removeFirst(int count) {
-        List<LogSegment> head = list.subList(0, count);
-        List<LogSegment> removed = List.copyOf(head);
-        head.clear();
-        recount();
-        return removed;
+        return remove(0, count);
     }
 
     /** Removes and returns all segments from {@code index} on. */
     public List<LogSegment> removeFrom(int index) {
-        List<LogSegment> tail = list.subList(index, list.size());
-        List<LogSegment> removed = List.copyOf(tail);
-        tail.clear();
+        return remove(index, list.size());
+    }
+
+    private List<LogSegment> remove(int from, int to) {
+        if (from == to) {
+            return List.of();
+        }
+        List<LogSegment> removed = List.copyOf(list.subList(from, to));
+        if (to == list.size()) {
+            // The segment before them becomes the active one.
+            closed = null;
+            report(list.get(Math.max(0, from - 1)).baseOffset(), Long.MAX_VALUE);
+        } else {
+            report(removed.getFirst().baseOffset(), removed.getLast().baseOffset());
+        }
+        if (closed != null) {
+            removed.forEach(closed::remove);
+        }
+        list.subList(from, to).clear();
         recount();
         return removed;
     }
 
     public long sizeBytes() {
-        long sum = 0;
-        for (LogSegment segment : list) {
-            sum += segment.sizeBytes();
+        return list.isEmpty() ? 0 : active().sizeBytes() + (list.size() > 1 ? closed().sizeBytes() : 0);
+    }
+
+    /** The first index after {@code index} whose segment may have aborted transactions, or else {@link #count}. */
+    public int nextWithAborted(int index) {
+        return index + 2 >= list.size()
+                ? index + 1
+                : floor(closed().nextWithAborted(list.get(index).baseOffset()));
+    }
+
+    private ClosedSegments closed() {
+        if (closed == null) {
+            closed = new ClosedSegments();
+            list.subList(0, list.size() - 1).forEach(closed::add);
         }
-        return sum;
+        return closed;
     }
 }

@@ -25,6 +25,9 @@ import java.util.Optional;
 public final class LogTier {
     public static final long UNKNOWN = LogState.TIERED_OFFSET_UNKNOWN;
 
+    /** Each segment may cost a read of its time index. Later rounds find the others. */
+    private static final int EXPIRED_SEGMENTS_MAX = 4_096;
+
     private final LogState log;
     private final LogGuard guard;
     private final LogFlusher flusher;
@@ -62,7 +65,7 @@ public final class LogTier {
 
     /** The offset up to which retention would free the disk if all closed segments were uploaded. */
     public long expiredOffset(long nowMs) {
-        int count = guard.runRepeatable("reading", () -> LogRetention.expiredLocally(log, nowMs));
+        int count = guard.runRepeatable("reading", () -> LogRetention.expiredLocally(log, EXPIRED_SEGMENTS_MAX, nowMs));
         return Math.max(
                 log.logStartOffset(),
                 log.segments.get(Math.min(count, log.segments.count() - 1)).baseOffset());

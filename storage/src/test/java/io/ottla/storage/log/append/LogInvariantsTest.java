@@ -21,6 +21,7 @@ import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class LogInvariantsTest {
 
     @Test
     void aTruncationLowersTheLogEnd() {
-        assertBroken(() -> truncation.truncateTo(0, bed.nowMs), "a truncation lowers the log's end");
+        assertBroken(() -> truncation.truncateTo(0, Optional.empty(), bed.nowMs), "a truncation lowers the log's end");
     }
 
     @Test

@@ -39,6 +39,7 @@ sealed interface Fault {
         LOG_FAILED("its log failed"),
         CUT_FAILED("its log could not be truncated"),
         CUT_OUTDATED("its log or its leader changed during a truncation"),
+        SHRINKING("it first deletes the segments that the leader has deleted"),
         SEARCH_OUTDATED("its log changed during the search in tiered storage"),
         NOT_TIERED("its records are in tiered storage, but this broker does not know the topic as tiered"),
         NO_OFFSET("the leader did not tell where its log begins or ends"),

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Shortens the logs of replicas that do not lead. Records that may be committed are first saved by another thread. A partition must get
@@ -67,7 +68,7 @@ final class FollowerCuts {
                 && task.get().offset() >= log.highWatermark()) {
             // The leader was elected from the same in-sync replicas, so it has all committed records. Producers wait
             // for this follower.
-            change(partition, turn, () -> log.truncateTo(task.get().offset(), turn.nowMs()), then);
+            truncate(partition, task.get(), turn, then);
         } else {
             save(partition, task.get(), then);
         }
@@ -75,6 +76,35 @@ final class FollowerCuts {
 
     private boolean isAvailable(Partition partition) {
         return table.online(partition.name()) == partition && !isBusy(partition);
+    }
+
+    private boolean isCurrent(CutTask task, Partition partition, Leadership asked) {
+        return isAvailable(partition)
+                && partition.leadership().equals(asked)
+                && partition.log().cuts().isCurrent(task);
+    }
+
+    private void truncate(Partition partition, CutTask task, ShardTurn turn, Ended then) {
+        Consumer<ShardTurn> cut =
+                now -> change(partition, now, () -> partition.log().cuts().truncate(task, now.nowMs()), then);
+        if (task.replay().isEmpty()) {
+            cut.accept(turn);
+            return;
+        }
+        Leadership asked = partition.leadership();
+        Disk disk = table.environment().disk();
+        busy.add(partition);
+        table.disk()
+                .submit(
+                        () -> task.replay().orElseThrow().run(disk),
+                        failure -> table.shard().sendEvenIfFull(later -> {
+                            busy.remove(partition);
+                            if (isCurrent(task, partition, asked)) {
+                                cut.accept(later);
+                            } else {
+                                then.ended(OUTDATED);
+                            }
+                        }));
     }
 
     private void save(Partition partition, CutTask task, Ended then) {
@@ -87,9 +117,7 @@ final class FollowerCuts {
                         failure -> table.shard().sendEvenIfFull(turn -> {
                             busy.remove(partition);
                             LogCuts cuts = partition.log().cuts();
-                            if (!isAvailable(partition)
-                                    || !partition.leadership().equals(asked)
-                                    || !cuts.isCurrent(task)) {
+                            if (!isCurrent(task, partition, asked)) {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(OUTDATED);
                                 return;
@@ -120,15 +148,28 @@ final class FollowerCuts {
     /**
      * Drops all records of a log by {@code work}, since the leader has deleted them. That begins a new segment, and a
      * failure would end the log's use. So on a full disk only the log's start moves, and retention makes room.
+     * Retention also takes a long log first, since it works in steps.
      */
     void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         PartitionLog log = partition.log();
         if (isAvailable(partition)
                 && !FollowerRoom.admitsRestart(partition, table.environment().disk())) {
             change(partition, turn, () -> log.advanceLogStartOffset(log.highWatermark()), fault -> then.ended(NO_ROOM));
+        } else if (isAvailable(partition) && log.retention().needsStepsUpTo(log.highWatermark())) {
+            change(
+                    partition,
+                    turn,
+                    () -> shrink(partition, turn),
+                    fault -> then.ended(Optional.of(Fault.Plain.SHRINKING)));
         } else {
             change(partition, turn, work, then);
         }
+    }
+
+    private void shrink(Partition partition, ShardTurn turn) {
+        partition.log().compactor().cancel();
+        partition.log().advanceLogStartOffset(partition.log().highWatermark());
+        table.applyRetention(partition, turn);
     }
 
     /**
@@ -140,7 +181,7 @@ final class FollowerCuts {
             then.ended(OUTDATED);
             return;
         }
-        if (!table.environment().files().canOpenIn(partition.log().folder())) {
+        if (!table.environment().files().canOpen(partition.log().activeFile().path())) {
             then.ended(NO_FILES);
             return;
         }

@@ -50,6 +50,7 @@ final class LogFolderOwner {
     private final Partitions partitions;
     private final KeeperThread keeper;
     private final UrgentTasks urgent;
+    private final DeletionSteps deletions;
     private final Executor recoverers;
     private final Ledgers ledgers;
     private final FolderStatus status;
@@ -81,6 +82,7 @@ final class LogFolderOwner {
         this.recoverers = threads.recoverers();
         this.ledgers = ledgers;
         this.status = new FolderStatus(dirs, views, partitions, ledgers, offlineDirs, deleting.keySet());
+        this.deletions = new DeletionSteps(dirs.disk(), keeper, status::failed);
         this.sharedFolders = new SharedFolders(dirs, deleting::containsKey);
         this.checkpoints = new CheckpointWriter(dirs, keeper, status::failed);
         this.recovery = new StartupRecovery(dirs, views, partitions, threads, ledgers, new StartupRecovery.Owner() {
@@ -369,12 +371,6 @@ final class LogFolderOwner {
 
     /** Deletes files whose {@code file.delete.delay.ms} has passed. */
     void run(PendingDeletions.Deletion deletion) {
-        try {
-            deletion.run(dirs.disk());
-        } catch (Shortage shortage) {
-            keeper.later(PAUSE_MS, () -> run(deletion));
-        } catch (StorageFailure failure) {
-            status.failed(failure);
-        }
+        deletions.add(deletion);
     }
 }

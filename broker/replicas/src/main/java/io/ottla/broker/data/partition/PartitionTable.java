@@ -6,9 +6,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
-import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.producer.Verification;
 import io.ottla.storage.segment.CorruptLogException;
@@ -27,8 +25,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The partitions of one shard. One thread at a time handles the shard's messages, in groups called bursts. An append
@@ -36,7 +32,6 @@ import org.slf4j.LoggerFactory;
  * watermarks, answers producers, and wakes requests that wait for records. Owned by the shard.
  */
 public final class PartitionTable {
-    private static final Logger LOG = LoggerFactory.getLogger(PartitionTable.class);
 
     private final Shard shard;
     private final PartitionKnowledge knowledge;
@@ -57,6 +52,7 @@ public final class PartitionTable {
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
+    private final RetentionSteps retention = new RetentionSteps(this);
     private final PartitionWrites writes;
     private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
@@ -382,6 +378,10 @@ public final class PartitionTable {
         coldReads.open();
     }
 
+    boolean isClosing() {
+        return closing;
+    }
+
     /** Makes {@link #find} fail from now on, while the logs can still be used. */
     void beginClosing() {
         closing = true;
@@ -471,26 +471,8 @@ public final class PartitionTable {
         return awaitedFlushes.isPostponed(partition) || flushes.isPostponed(partition);
     }
 
-    /** Deletes the segments that a log need not keep. Only its leader moves the start of a log. */
+    /** Deletes the segments that a log need not keep, in steps if they are many. Only its leader moves the start of a log. */
     public void applyRetention(Partition partition, ShardTurn turn) {
-        // LogRetention also writes the staged batches. But if they cannot be written, for example to a
-        // full disk, only the partition sends an error to their producers.
-        if (!partition.log().writes().isUnderWay()) {
-            writes.write(partition, turn);
-        }
-        flushIfDue(partition, turn);
-        try {
-            int segments = partition.log().segmentCount();
-            LogRetention retention = partition.log().retention();
-            int deleted = partition.leadership().leads()
-                    ? retention.apply(turn.nowMs())
-                    : retention.applyAsFollower(turn.nowMs());
-            if (deleted > 0 || partition.log().segmentCount() > segments) {
-                touch(partition, turn);
-            }
-        } catch (Shortage shortage) {
-            // The log is unchanged, and the next round tries again.
-            LOG.warn("Could not delete old segments of {}; trying again later: {}", partition, shortage.getMessage());
-        }
+        retention.apply(partition, turn);
     }
 }

@@ -33,6 +33,8 @@ class DeletedTopicsTest {
         assertThat(deletedFolders()).isEqualTo(LogFolderOwner.WAITING_DELETIONS_MAX);
 
         broker.advance(61_000);
+        // The files go in steps.
+        broker.advance(20);
         assertThat(deletedFolders()).isZero();
     }
 

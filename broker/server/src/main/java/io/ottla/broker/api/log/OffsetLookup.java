@@ -9,6 +9,7 @@ import io.ottla.storage.log.read.TimestampSearch;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A search of ListOffsets in one partition. The client gives a time, or a negative number with a special meaning.
@@ -77,6 +78,10 @@ record OffsetLookup(
             return Arrival.of(isCatchingUp(partition) ? notAvailable() : Answer.of(latest(partition)));
         }
         if (timestampMs == MAX_TIMESTAMP) {
+            OptionalLong unread = partition.log().search().loadTimestamps(fromOffset);
+            if (unread.isPresent()) {
+                return Arrival.of(after(new TimestampSearch.Unfinished(unread.getAsLong()), partition));
+            }
             return sources.maxTimestamp(partition)
                     .then(found -> Arrival.of(visible(partition, found.orElse(Answer.NOTHING))));
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -17,7 +19,9 @@ import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.ottla.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +57,27 @@ class ListOffsetsTest {
     @Test
     void theLargestTimestampIsFoundWithItsRecord() {
         assertFound(list(-3), 2, 3_000, 0);
+    }
+
+    @Test
+    void theLargestTimestampOfManySegmentsIsFoundInStepsAfterAStart() {
+        for (int i = 0; i < 600; i++) {
+            broker.partition("topic", 0).log().roll(broker.nowMs());
+            requests.append("topic", 0, Records.batch(i == 500 ? 9_000 : 2_000, "e"));
+        }
+        broker.stop();
+        SimulatedBroker again = broker.startAgain(broker.disk.afterKill());
+        Optional<OffsetLookup> next = Optional.of(new OffsetLookup(-3, -1, -1, Isolation.LOG_END, LATEST_VERSION, 0));
+        List<Long> answers = new ArrayList<>();
+        while (next.isPresent()) {
+            OffsetLookup.Answer answer = next.get()
+                    .in(again.partition("topic", 0), new RecordSources())
+                    .value();
+            answers.add(answer.found().offset());
+            next = answer.further();
+        }
+
+        assertThat(answers).containsExactly(-1L, -1L, 504L);
     }
 
     @Test

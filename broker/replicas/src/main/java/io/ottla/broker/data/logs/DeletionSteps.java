@@ -1,0 +1,72 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.environment.RunningDeletion;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/**
+ * Deletes files in steps, so that new topics, checkpoints and DescribeLogDirs need not wait for a terabyte to go. The
+ * next start deletes what a stop leaves. Owned by the {@link KeeperThread}.
+ */
+final class DeletionSteps {
+    static final int STEP_FILES = 1_000;
+
+    /** A large file counts as one more for each of these, since the kernel has to free its pages and blocks. */
+    private static final int BYTES_PER_FILE = 256 << 10;
+
+    /** Beyond this number, deletions run without a pause, or they could fill the heap. */
+    private static final int WAITING_MAX = 2_000;
+
+    private static final long RETRY_MS = 1_000;
+
+    private final Disk disk;
+    private final KeeperThread keeper;
+    private final Consumer<StorageFailure> failures;
+    private final Deque<RunningDeletion> waiting = new ArrayDeque<>();
+    private long filesSincePause;
+    private boolean pauses;
+
+    DeletionSteps(Disk disk, KeeperThread keeper, Consumer<StorageFailure> failures) {
+        this.disk = disk;
+        this.keeper = keeper;
+        this.failures = failures;
+    }
+
+    void add(PendingDeletions.Deletion deletion) {
+        waiting.add(new RunningDeletion(deletion, disk));
+        goOn();
+    }
+
+    private void goOn() {
+        while (!waiting.isEmpty() && (filesSincePause < STEP_FILES || waiting.size() > WAITING_MAX)) {
+            advance(waiting.remove());
+        }
+        if (!waiting.isEmpty() && !pauses) {
+            pauses = true;
+            // Unlike a task for now, a delayed one does not hold up a stop.
+            keeper.later(1, () -> {
+                pauses = false;
+                filesSincePause = 0;
+                goOn();
+            });
+        }
+    }
+
+    private void advance(RunningDeletion running) {
+        try {
+            if (!running.isDone()) {
+                filesSincePause += 1 + running.next() / BYTES_PER_FILE;
+                waiting.addFirst(running);
+            }
+        } catch (Shortage shortage) {
+            keeper.later(RETRY_MS, () -> add(running.deletion()));
+        } catch (StorageFailure failure) {
+            failures.accept(failure);
+        }
+    }
+}

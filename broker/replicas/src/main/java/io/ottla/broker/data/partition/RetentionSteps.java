@@ -1,0 +1,85 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.cut.LogRetention;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies retention to the logs of one shard. Once they have together deleted a step's worth of segments, all wait for
+ * the next turn, so that requests are served in between. Owned by the shard.
+ */
+final class RetentionSteps {
+    private static final Logger LOG = LoggerFactory.getLogger(RetentionSteps.class);
+
+    private final PartitionTable table;
+    private final SequencedSet<Partition> waiting = new LinkedHashSet<>();
+
+    /** The deleted segments since the last pause. */
+    private int deletedSegments;
+
+    private boolean pauses;
+
+    RetentionSteps(PartitionTable table) {
+        this.table = table;
+    }
+
+    void apply(Partition partition, ShardTurn turn) {
+        if (pauses || step(partition, turn)) {
+            waiting.add(partition);
+        }
+        if (deletedSegments >= LogRetention.STEP_SEGMENTS || waiting.contains(partition)) {
+            pause(turn);
+        }
+    }
+
+    private void pause(ShardTurn turn) {
+        if (!pauses) {
+            pauses = true;
+            turn.timers().at(turn.nowMs() + 1, nowMs -> goOn(turn));
+        }
+    }
+
+    private void goOn(ShardTurn turn) {
+        pauses = false;
+        deletedSegments = 0;
+        for (int i = 0; i < LogRetention.STEP_SEGMENTS && !pauses && !waiting.isEmpty(); i++) {
+            Partition partition = waiting.removeFirst();
+            if (table.online(partition.name()) == partition && !table.isClosing()) {
+                table.failures().guarded(partition, turn, () -> apply(partition, turn));
+            }
+        }
+        if (!waiting.isEmpty()) {
+            pause(turn);
+        }
+    }
+
+    /** Returns true if the log needs another step. */
+    private boolean step(Partition partition, ShardTurn turn) {
+        // LogRetention also writes the staged batches. But if they cannot be written, for example to a
+        // full disk, only the partition sends an error to their producers.
+        if (!partition.log().writes().isUnderWay()) {
+            table.writes().write(partition, turn);
+        }
+        table.flushIfDue(partition, turn);
+        try {
+            int segments = partition.log().segmentCount();
+            LogRetention retention = partition.log().retention();
+            int deleted = partition.leadership().leads()
+                    ? retention.apply(turn.nowMs())
+                    : retention.applyAsFollower(turn.nowMs());
+            deletedSegments += deleted;
+            if (deleted > 0 || partition.log().segmentCount() > segments) {
+                table.touch(partition, turn);
+            }
+            return retention.isUnfinished();
+        } catch (Shortage shortage) {
+            // The log is unchanged, and the next round tries again.
+            LOG.warn("Could not delete old segments of {}; trying again later: {}", partition, shortage.getMessage());
+            return false;
+        }
+    }
+}
