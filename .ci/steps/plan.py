@@ -81,6 +81,7 @@ GROUPS = [
     Group("cluster", "compat.cluster.*"),
     Group("mirrors", "compat.mirror.*"),
     Group("other-accidents", "compat.accidents.* bench.soak.*"),
+    Group("volume", "bench.volume.*"),
     Group("transactions", "compat.transactions.*"),
     Group("streams", "compat.streams.*"),
     Group("groups", "compat.groups.* compat.share.*"),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Removes files from the kernel's page cache, so that the next read comes from the disk. */
@@ -15,15 +16,25 @@ public final class PageCache {
      * lacks the system call. Works without root.
      */
     public static void evict(Path folder) throws IOException, InterruptedException {
+        evict(folder, file -> file.toString().endsWith(".log"));
+    }
+
+    /** Does the same for the chosen files. */
+    public static void evict(Path folder, Predicate<Path> chosen) throws IOException, InterruptedException {
         List<Path> logs;
         try (Stream<Path> files = Files.walk(folder)) {
-            logs = files.filter(file -> file.toString().endsWith(".log")).toList();
+            logs = files.filter(chosen).toList();
         }
         // Without this, other writes and pending deletions would keep the disk busy.
-        run("sync", "--file-system", folder.toString());
+        flush(folder);
         for (Path log : logs) {
             run("dd", "of=" + log, "oflag=nocache", "conv=notrunc,fdatasync", "count=0", "status=none");
         }
+    }
+
+    /** Writes all changes of the folder's file system to the disk. */
+    public static void flush(Path folder) throws IOException, InterruptedException {
+        run("sync", "--file-system", folder.toString());
     }
 
     private static void run(String... command) throws IOException, InterruptedException {

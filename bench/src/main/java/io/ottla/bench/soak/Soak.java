@@ -1,5 +1,6 @@
 package io.ottla.bench.soak;
 
+import io.ottla.bench.aged.AgedSize;
 import io.ottla.bench.soak.check.Judgement;
 import io.ottla.bench.soak.fault.FaultKind;
 import io.ottla.bench.soak.history.History;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -50,6 +52,17 @@ public final class Soak implements Callable<Integer> {
     @Option(names = "--cores", description = "the cores that each node sees; ${DEFAULT-VALUE} by default")
     private int cores = Plan.USUAL_CORES;
 
+    @Option(
+            names = "--aged",
+            paramLabel = "<size>",
+            description = "begins with years of records on each node, such as 1g")
+    private AgedSize aged;
+
+    @Option(
+            names = "--slowdown",
+            description = "from 1 (the default) to 4; divides the load, and adds a rest after each fault")
+    private int slowdown = 1;
+
     @Option(names = "--folder", description = "a new folder for the history and the logs; a temporary one by default")
     private Path folder;
 
@@ -63,7 +76,9 @@ public final class Soak implements Callable<Integer> {
     }
 
     static CommandLine command() {
-        return new CommandLine(new Soak()).setCaseInsensitiveEnumValuesAllowed(true);
+        return new CommandLine(new Soak())
+                .registerConverter(AgedSize.class, AgedSize::parse)
+                .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     @Override
@@ -79,13 +94,16 @@ public final class Soak implements Callable<Integer> {
         require(time.matches("[1-9]\\d{0,5}[smh]"), "--time needs a number and s, m or h, not " + time);
         require(Set.of("all", "1").contains(acks), "--acks needs all or 1, not " + acks);
         require(cores > 0, "--cores needs a positive number, not " + cores);
+        require(slowdown >= 1 && slowdown <= 4, "--slowdown needs a number from 1 to 4, not " + slowdown);
         require(folder == null || !Files.exists(folder), "--folder exists already: " + folder);
         Path place = (folder == null ? Files.createTempDirectory("ottla-soak") : Files.createDirectories(folder))
                 .toRealPath();
         // Read by soak-log4j2.xml.
         System.setProperty("soak.folder", place.toString());
         System.out.printf("Seed %d, for %s, in %s%n", seed, time, place);
-        return check(SoakRun.run(new Plan(Duration.parse("PT" + time), seed, acks, faults, cores), place, System.out));
+        Plan plan =
+                new Plan(Duration.parse("PT" + time), seed, acks, faults, cores, Optional.ofNullable(aged), slowdown);
+        return check(SoakRun.run(plan, place, System.out));
     }
 
     private void require(boolean holds, String message) {

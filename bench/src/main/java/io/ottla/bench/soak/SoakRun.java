@@ -34,6 +34,7 @@ final class SoakRun {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
     private static final Duration ROUND_WITHOUT_FAULT = Duration.ofSeconds(20);
+    private static final Duration REST = Duration.ofSeconds(10);
 
     /** The counters of the nodes that have to rise in each run. */
     private static final Map<String, String> REQUIRED = new TreeMap<>(Map.of(
@@ -71,9 +72,10 @@ final class SoakRun {
     static Path run(Plan plan, Path folder, PrintStream out) throws IOException, InterruptedException {
         Path file = folder.resolve("history.tsv");
         try (Recorder recorder = new Recorder(file);
-                Cluster cluster = new Cluster(recorder)) {
+                Cluster cluster = new Cluster(recorder, plan.aged())) {
             cluster.found(folder, Rounds.steadyNode(plan.seed()), plan.cores());
-            try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks());
+            cluster.age(plan.seed());
+            try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks(), plan.slowdown());
                     Load load = new Load(stage, cluster.registries(), cluster.secondSite(), plan.seed())) {
                 new SoakRun(plan, out, recorder, cluster, stage, load).run();
             }
@@ -90,6 +92,7 @@ final class SoakRun {
                 Optional<Round> round = rounds.next(isPast(1));
                 if (round.isPresent()) {
                     play(round.get());
+                    Thread.sleep(REST.multipliedBy(plan.slowdown() - 1));
                 } else {
                     Thread.sleep(ROUND_WITHOUT_FAULT);
                 }
@@ -97,6 +100,7 @@ final class SoakRun {
             }
             load.drain();
             awaitHealth();
+            cluster.checkOldRecords();
         } catch (IllegalStateException | AssertionError stuck) {
             recorder.note(new GaveUp(stuck.getMessage()));
             cluster.dumpThreads();

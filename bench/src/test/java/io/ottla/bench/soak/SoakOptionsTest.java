@@ -27,6 +27,8 @@ class SoakOptionsTest {
         assertThat(refusal("--time", "120")).startsWith("--time needs a number and s, m or h");
         assertThat(refusal("--faults", "kill,cut_off", "--acks", "0")).startsWith("--acks needs all or 1");
         assertThat(refusal("--cores", "0")).startsWith("--cores needs a positive number");
+        assertThat(refusal("--slowdown", "0")).startsWith("--slowdown needs a number from 1 to 4");
+        assertThat(refusal("--aged", "10")).contains("--aged", "such as 300m or 10g");
         assertThat(refusal("--folder", folder.toString())).startsWith("--folder exists already");
         assertThat(refusal("--check", folder.toString())).startsWith("--check names no file");
         Path other = Files.writeString(folder.resolve("other"), "some text\n");

@@ -2,7 +2,10 @@ package io.ottla.compat.process;
 
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +81,12 @@ public final class Networks implements AutoCloseable {
 
     public BrokerNetwork ofNode(int id) {
         return new BrokerNetwork(PREFIX + id, List.of("ip", "netns", "exec", name(id)));
+    }
+
+    /** The bytes of all packets that the node has got from the others and from the tests, with their headers. */
+    public long bytesReceived(int id) throws IOException {
+        return Long.parseLong(Files.readString(Path.of("/sys/class/net", name(id), "statistics/tx_bytes"))
+                .strip());
     }
 
     /** Drops every packet between the node and the others. */

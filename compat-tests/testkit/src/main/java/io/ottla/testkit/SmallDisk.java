@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,6 +33,8 @@ public final class SmallDisk implements AutoCloseable {
 
     private static final long COMMAND_TIMEOUT_S = 60;
     private static final int BLOCK_BYTES = 64 * 1024;
+    private static final int SECTOR_BYTES = 512;
+    private static final int SECTORS_READ_COLUMN = 2;
     private static final int IN_FLIGHT_COLUMN = 8;
 
     private final Path image;
@@ -41,6 +44,8 @@ public final class SmallDisk implements AutoCloseable {
 
     /** True if the image lies on a file system of its own. */
     private boolean isThin;
+
+    private boolean isLarge;
 
     private SmallDisk(Path image, Path folder) {
         this.image = image;
@@ -54,6 +59,13 @@ public final class SmallDisk implements AutoCloseable {
         // With small blocks, a full disk also refuses new files. A folder's block of 1 KiB holds only a few file names,
         // and the next name needs another block. No space is reserved for root, as tests may run as root.
         return disk.keptIf(run("mkfs.ext4", "-q", "-b", "1024", "-m", "0", disk.image.toString()) && disk.mount());
+    }
+
+    /** Like {@link #mount}, for gigabytes: with the usual blocks, and without a second page cache for the image. */
+    public static Optional<SmallDisk> mountLarge(Path temporary, long sizeBytes) throws IOException {
+        SmallDisk disk = unformatted(temporary, sizeBytes);
+        disk.isLarge = true;
+        return disk.keptIf(run("mkfs.ext4", "-q", "-T", "default", "-m", "0", disk.image.toString()) && disk.mount());
     }
 
     /** Like {@link #mount}, with exFAT, whose names ignore case. It needs Debian's exfatprogs and exfat-fuse. */
@@ -113,12 +125,36 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     private boolean mount() throws IOException {
-        return run("mount", "-o", "loop,errors=remount-ro", image.toString(), folder.toString());
+        boolean isMounted = run("mount", "-o", "loop,errors=remount-ro", image.toString(), folder.toString());
+        if (isMounted && isLarge) {
+            // Where the image's file system refuses this, the disk only takes more memory.
+            run("losetup", "--direct-io=on", "/dev/" + device());
+        }
+        return isMounted;
     }
 
     /** The folder on which the file system is mounted. */
     public Path folder() {
         return folder;
+    }
+
+    /** Takes or frees room with a file of its own, so that this share of the file system is in use, if it can. */
+    public void fillTo(int percent) throws IOException {
+        Path ballast = folder.resolve("ballast");
+        Files.deleteIfExists(ballast);
+        FileStore store = Files.getFileStore(folder);
+        long bytes = store.getUsableSpace() - store.getTotalSpace() * (100 - percent) / 100;
+        if (bytes > 0 && !run("fallocate", "-l", Long.toString(bytes), ballast.toString())) {
+            throw new IOException("cannot fill " + folder);
+        }
+    }
+
+    /** A counter of the bytes that were read from the device, and so not from the page cache. */
+    public long bytesRead() throws IOException {
+        String[] counters = Files.readString(Path.of("/sys/block", device(), "stat"))
+                .strip()
+                .split(" +", -1);
+        return Long.parseLong(counters[SECTORS_READ_COLUMN]) * SECTOR_BYTES;
     }
 
     /** Fills the file system completely. */
@@ -226,6 +262,12 @@ public final class SmallDisk implements AutoCloseable {
     public void close() {
         Runtime.getRuntime().removeShutdownHook(unmountAtExit);
         unmount();
+    }
+
+    /** Closes the disk, and deletes its image. */
+    public void discard() throws IOException {
+        close();
+        Files.delete(image);
     }
 
     private void unmount() {

@@ -2,6 +2,7 @@ package io.ottla.bench.soak.check;
 
 import io.ottla.bench.soak.history.Entry;
 import io.ottla.bench.soak.history.Event;
+import io.ottla.bench.soak.history.Event.OldRecordsChanged;
 import io.ottla.bench.soak.history.Event.Positioned;
 import io.ottla.bench.soak.history.Event.Reached;
 import io.ottla.bench.soak.history.Event.Read;
@@ -49,6 +50,9 @@ final class LogCheck implements Check {
             advance(new Reader(end.client(), end.log()), end.offset(), end.offset(), entry.line());
         } else if (event instanceof Starts start) {
             checkStart(start, entry);
+        } else if (event instanceof OldRecordsChanged changed) {
+            findings.add(
+                    Anomaly.Kind.LOST_WRITE, "the old records of " + changed.log() + " have changed", entry.line());
         }
     }
 

@@ -1,10 +1,15 @@
 package io.ottla.bench.soak.cluster;
 
+import io.ottla.bench.aged.AgedSize;
+import io.ottla.bench.aged.AgedTopics;
+import io.ottla.bench.aged.Aging;
 import io.ottla.bench.soak.history.Event.Died;
+import io.ottla.bench.soak.history.Event.OldRecordsChanged;
 import io.ottla.bench.soak.history.Event.Remark;
 import io.ottla.bench.soak.history.Event.Sampled;
 import io.ottla.bench.soak.history.Recorder;
 import io.ottla.compat.accidents.FakeClock;
+import io.ottla.compat.accidents.Patience;
 import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.Founders;
@@ -19,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 
 /** Three nodes with TLS, logins and ACLs. Each has all the {@link Means} that this machine offers. For use by one thread. */
 public final class Cluster implements AutoCloseable {
@@ -35,6 +42,7 @@ public final class Cluster implements AutoCloseable {
     private static final long DISK_BYTES = 256 << 20;
 
     private final Recorder recorder;
+    private final Optional<AgedSize> aged;
     private final Set<Means> means = EnumSet.allOf(Means.class);
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
@@ -43,8 +51,11 @@ public final class Cluster implements AutoCloseable {
     private volatile SecondSite secondSite;
     private NodeSecurity security;
     private Founders founders;
+    private Optional<Aging> aging = Optional.empty();
 
-    public Cluster(Recorder recorder) {
+    /** @param aged the size of the old records, if the nodes get any */
+    public Cluster(Recorder recorder, Optional<AgedSize> aged) {
+        this.aged = aged;
         this.recorder = recorder;
         Runtime.getRuntime().addShutdownHook(atExit);
     }
@@ -80,6 +91,39 @@ public final class Cluster implements AutoCloseable {
         nodes.forEach(node -> node.process().awaitReady());
     }
 
+    /** Gives the nodes their old records, if they get any. They restart for that. */
+    public void age(long seed) throws IOException, InterruptedException {
+        if (aged.isEmpty()) {
+            return;
+        }
+        List<Path> folders =
+                nodes.stream().map(node -> node.process().dataFolder()).toList();
+        AgedTopics topics = new AgedTopics(aged.get(), seed, System.currentTimeMillis());
+        Aging past = new Aging(topics.all(), new Patience(Duration.ofMinutes(3)));
+        try (Admin admin = Admin.create(clientSettings())) {
+            past.create(admin, folders);
+        }
+        for (Node node : nodes) {
+            node.stop();
+        }
+        past.write(folders);
+        for (SmallDisk disk : disks) {
+            disk.fillTo(AgedSize.FULL_PERCENT);
+        }
+        nodes.forEach(Node::launch);
+        nodes.forEach(node -> node.process().awaitReady());
+        aging = Optional.of(past);
+    }
+
+    /** Reads all old records, and notes the logs in which they have changed. */
+    public void checkOldRecords() throws InterruptedException {
+        if (aging.isPresent()) {
+            aging.get()
+                    .changedPartitions(clientSettings())
+                    .forEach(log -> recorder.note(new OldRecordsChanged(log.toString())));
+        }
+    }
+
     private TargetSettings withLibraries(TargetSettings plain) throws IOException, InterruptedException {
         TargetSettings settings = plain;
         if (FakeClock.isInstalled()) {
@@ -99,7 +143,9 @@ public final class Cluster implements AutoCloseable {
         Path folder = Files.createDirectories(node.workFolder());
         Optional<SmallDisk> disk;
         try {
-            disk = SmallDisk.mount(folder, DISK_BYTES);
+            disk = aged.isPresent()
+                    ? SmallDisk.mountLarge(folder, aged.get().diskBytes() + DISK_BYTES)
+                    : SmallDisk.mount(folder, DISK_BYTES);
         } catch (IOException missingProgram) {
             disk = Optional.empty();
         }

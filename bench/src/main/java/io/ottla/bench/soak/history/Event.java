@@ -109,6 +109,9 @@ public sealed interface Event {
     /** All faults have ended. The next ones wait for the cluster and for each application. */
     record Calm() implements Event {}
 
+    /** A log of an aged cluster has more or fewer of its old records than at first. */
+    record OldRecordsChanged(String log) implements Event {}
+
     /** A wait was in vain, and the run ends. */
     record GaveUp(String reason) implements Event {}
 

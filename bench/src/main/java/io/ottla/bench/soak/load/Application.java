@@ -97,6 +97,10 @@ final class Application {
         thread.interrupt();
     }
 
+    int slowdown() {
+        return stage.slowdown();
+    }
+
     String name() {
         return name;
     }

@@ -2,6 +2,7 @@ package io.ottla.bench.soak.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.bench.aged.AgedTopics;
 import io.ottla.bench.soak.history.Event.BackupFailed;
 import io.ottla.bench.soak.history.Event.Remark;
 import io.ottla.bench.soak.history.Event.Restored;
@@ -68,7 +69,8 @@ final class BackupTaker implements Workload {
 
     @Override
     public void live(Life life) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(backup.line("create", "--every", "3s", "--json"));
+        var builder = new ProcessBuilder(
+                backup.line("create", "--every", 3 * stage.slowdown() + "s", "--exclude", AgedTopics.NAMES, "--json"));
         builder.environment().put("OTTLA_OPTS", "-XX:TieredStopAtLevel=1");
         Process command = builder.redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                 .start();
@@ -116,7 +118,7 @@ final class BackupTaker implements Workload {
     @Override
     public void finish() {
         try {
-            addPoint(backup.run("create", "--json"));
+            addPoint(backup.run("create", "--exclude", AgedTopics.NAMES, "--json"));
             backup.run("validate", "--deep");
             Point slowest = Collections.max(points, Comparator.comparingLong(Point::runMs));
             Stream.of(slowest, points.get(points.size() / 2), points.getLast())

@@ -20,7 +20,7 @@ final class Life {
 
     /** Waits between two steps, which sets the load. Returns false if the life is over. */
     boolean goesOnAfter(long pauseMs) throws InterruptedException {
-        Thread.sleep(pauseMs);
+        Thread.sleep(pauseMs * application.slowdown());
         return goesOn.getAsBoolean();
     }
 

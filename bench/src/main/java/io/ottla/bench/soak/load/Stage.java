@@ -48,18 +48,23 @@ public final class Stage implements AutoCloseable {
     private final Map<String, Object> connection = new HashMap<>(HASTY);
     private final Path folder;
     private final String acks;
+    private final int slowdown;
     private final Admin admin;
     private final AtomicLong ids = new AtomicLong();
     private final Set<Topic> topics = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Map<String, LongAdder> counters = new ConcurrentSkipListMap<>();
     private final Semaphore moves = new Semaphore(1, true);
 
-    /** @param acks that of the producers outside transactions */
-    public Stage(Recorder recorder, Map<String, Object> connection, Path folder, String acks) {
+    /**
+     * @param acks that of the producers outside transactions
+     * @param slowdown the factor of the applications' pauses
+     */
+    public Stage(Recorder recorder, Map<String, Object> connection, Path folder, String acks, int slowdown) {
         this.recorder = recorder;
         this.connection.putAll(connection);
         this.folder = folder;
         this.acks = acks;
+        this.slowdown = slowdown;
         admin = Admin.create(settings(Map.of("client.id", "admin", "default.api.timeout.ms", 10_000)));
     }
 
@@ -152,6 +157,10 @@ public final class Stage implements AutoCloseable {
 
     Path folder() {
         return folder;
+    }
+
+    int slowdown() {
+        return slowdown;
     }
 
     String acks() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.bench.soak.check.Anomaly.Kind;
 import io.ottla.bench.soak.history.Event;
+import io.ottla.bench.soak.history.Event.OldRecordsChanged;
 import io.ottla.bench.soak.history.Event.Positioned;
 import io.ottla.bench.soak.history.Event.Reached;
 import io.ottla.bench.soak.history.Event.Read;
@@ -35,6 +36,11 @@ class WritesTest {
     void anAcknowledgedRecordThatNobodyReadsIsLost() {
         script.write(0);
         script.assertOnly(Kind.LOST_WRITE, script.lastLine());
+    }
+
+    @Test
+    void aChangeOfTheOldRecordsIsALoss() {
+        script.assertOnly(Kind.LOST_WRITE, script.add(new OldRecordsChanged(LOG)));
     }
 
     @Test

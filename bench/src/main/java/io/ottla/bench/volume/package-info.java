@@ -1,0 +1,5 @@
+/**
+ * Measures what absences, repairs, starts and retention cost on an aged cluster. Each {@code Case} takes healthy {@code
+ * AgedNodes}, does harm to node 1, and adds its figures to a {@code Report}.
+ */
+package io.ottla.bench.volume;
