@@ -34,6 +34,8 @@
  *   &lt;log&gt;/first-seg*    OwnFiles        at the first roll, with the list no      only the list names that segment
  *   &lt;log&gt;/log-start-*   OwnFiles        after the start has moved        no      the checkpoint tells the start
  *   &lt;log&gt;/gap-source-*  OwnFiles        before a leader's gap is copied  no      an unfinished copy passes for whole
+ *   &lt;log&gt;/removed-*     LogMarks        before a swap or a copied gap    no      the cleaner's checkpoint serves
+ *   &lt;log&gt;/cleaned-*     LogMarks        before a copy's first records    no      an unfinished copy begins again
  * </pre>
  */
 package io.ottla.storage.dirs;

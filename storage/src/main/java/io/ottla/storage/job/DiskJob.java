@@ -134,6 +134,16 @@ public final class DiskJob {
         }
     }
 
+    /** Keeps the reservation through a step that writes nothing. */
+    public void renew() {
+        stallsAtMs = NEVER;
+    }
+
+    /** True if another job of this kind runs on the disk. */
+    public boolean hasPeers() {
+        return budget.runningCount(kind) > (isRunning ? 1 : 0);
+    }
+
     /** The rate that the job may have now. */
     public double bytesPerSecond() {
         return jobs.bytesPerSecondOf(this);

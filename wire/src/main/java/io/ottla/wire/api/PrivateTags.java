@@ -10,6 +10,7 @@ import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
+import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
@@ -89,6 +90,10 @@ public final class PrivateTags {
     /** Tells a replica how far a log is compacted, and which tombstones it has to keep. */
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int COMPACTION = 15_000;
+
+    /** Asks a replica to check its records, and to send only their offsets. */
+    @CarriedBy({FetchRequest.class, FetchResponse.PartitionData.class})
+    public static final int RECEIPT = 15_001;
 
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})

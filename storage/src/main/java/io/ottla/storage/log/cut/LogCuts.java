@@ -5,6 +5,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.compact.LogCompactor;
+import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
@@ -266,6 +267,30 @@ public final class LogCuts {
             repairFiles().forEach(this::keepAsDiverged);
         }
         gaps().forget();
+    }
+
+    /** Gives up the files of repairs before the log has their records again. The caller runs their deletion. */
+    public PendingDeletions.Deletion dropRepairFiles(long nowMs) {
+        List<CutFile> dropped = repairFiles();
+        dropped.forEach(log::forgetCutFile);
+        return new PendingDeletions.Deletion(
+                log.logDir(),
+                dropped.stream().map(file -> log.folder.resolve(file.name())).toList(),
+                nowMs);
+    }
+
+    /** The size of the files of repairs. Asks the disk for each. */
+    public long repairBytes() {
+        return guard.runRepeatable("reading", () -> {
+            long bytes = 0;
+            for (CutFile file : repairFiles()) {
+                bytes += log.environment
+                        .disk()
+                        .stat(log.folder.resolve(file.name()))
+                        .sizeBytes();
+            }
+            return bytes;
+        });
     }
 
     /** The first file comes last, or a crash between two of them would look like an interrupted cut. */

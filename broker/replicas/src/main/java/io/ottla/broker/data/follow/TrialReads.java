@@ -60,6 +60,7 @@ public record TrialReads(
                 .logStartOffset(partition.log().firstStoredOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes());
         FetchRequest request = new FetchRequest()
+                .unknownTaggedFields(List.of(Receipts.WANTED))
                 .maxBytes(settings.responseMaxBytes())
                 .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
@@ -85,6 +86,10 @@ public record TrialReads(
             return Optional.empty();
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
+        return Receipts.in(data).or(() -> check(records, offset, leaderEpoch, data.highWatermark()));
+    }
+
+    static Optional<Delivered> check(ByteBuffer records, long offset, int leaderEpoch, long highWatermark) {
         boolean isEmpty = !records.hasRemaining();
         BatchCursor batches = new BatchCursor(records);
         long firstOffset = Long.MAX_VALUE;
@@ -102,7 +107,7 @@ public record TrialReads(
             return Optional.empty();
         }
         return isEmpty || firstOffset != Long.MAX_VALUE
-                ? Optional.of(new Delivered(firstOffset, endOffset, data.highWatermark()))
+                ? Optional.of(new Delivered(firstOffset, endOffset, highWatermark))
                 : Optional.empty();
     }
 }

@@ -105,6 +105,14 @@ final class RepairNews {
         }
     }
 
+    void droppedOld(Partition partition, ShardTurn turn) {
+        if (notes.admits(turn)) {
+            LOG.info(
+                    "Deleting the old files of {} before its copy is complete: the disk has no room for both",
+                    partition);
+        }
+    }
+
     void repaired(Partition partition, ShardTurn turn) {
         repairs.increment();
         if (latest.size() == REPAIRS_KEPT) {

@@ -8,6 +8,7 @@ import io.ottla.storage.TopicPartition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -77,7 +78,8 @@ final class ShardRepairs implements PartitionWatcher {
     @Override
     public void led(Partition partition, ShardTurn turn) {
         partition.onNoRoom(onNoRoom);
-        if (partition.log().health().isDamaged()
+        if (troubled.containsKey(partition.name())
+                || partition.log().health().isDamaged()
                 || !partition.log().health().doubtedGaps().isEmpty()
                 || partition.log().cuts().awaitsRepair()) {
             watch(partition, turn).led();
@@ -86,7 +88,7 @@ final class ShardRepairs implements PartitionWatcher {
 
     @Override
     public void gone(TopicPartition name) {
-        troubled.remove(name);
+        Optional.ofNullable(troubled.remove(name)).ifPresent(TroubledReplica::close);
     }
 
     private TroubledReplica watch(Partition partition, ShardTurn turn) {
@@ -106,7 +108,10 @@ final class ShardRepairs implements PartitionWatcher {
         if (isStopped) {
             return;
         }
-        troubled.values().removeIf(one -> !isOnline(one) || one.isOver());
+        troubled.values().stream()
+                .filter(one -> !isOnline(one) || one.isOver())
+                .toList()
+                .forEach(one -> gone(one.partition().name()));
         if (!troubled.isEmpty()) {
             stepLater(turn);
         }

@@ -80,9 +80,17 @@ record Situation(
         if (damage == Damage.STALE) {
             return partition.hasLeader() && !isInSync();
         }
-        boolean isSpare = canBeSpared()
-                && othersInSync() >= Math.min(2, partition.replicas().size() - 1);
+        boolean isSpare = canBeSpared() && hasSoundOthers();
         return damage == Damage.REPAIRABLE && (isSpare || holdsUpMove());
+    }
+
+    /** True if two other replicas are in sync, or the only other one. */
+    boolean hasSoundOthers() {
+        return othersInSync() >= Math.min(2, partition.replicas().size() - 1);
+    }
+
+    Situation deferred() {
+        return new Situation(self, partition, minInSync, Damage.DEFERRED, room, lacksRemote);
     }
 
     /** True if a reassignment waits for this replica alone. It is then repaired even if writes must pause for that. */

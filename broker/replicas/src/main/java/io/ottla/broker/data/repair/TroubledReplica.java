@@ -10,7 +10,6 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.partition.PartitionLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ final class TroubledReplica {
     private final GapCheck gaps;
     private final ReadRetry retry;
     private final RepairEnd end;
+    private final CopyRoom copy;
 
     /** The latest trouble of each kind, which may be over. */
     private final Map<Class<? extends Trouble>, Trouble> troubles = new LinkedHashMap<>();
@@ -48,6 +48,7 @@ final class TroubledReplica {
         this.retry = new ReadRetry(partition, tools);
         this.gaps = new GapCheck(partition, tools, turn);
         this.end = new RepairEnd(partition, tools.table(), tools.news());
+        this.copy = new CopyRoom(partition, tools, turn);
         // Damage needs no report, since the log is asked for it each time.
         note(new Trouble.Damaged());
     }
@@ -68,8 +69,13 @@ final class TroubledReplica {
     boolean isOver() {
         return absence.isOver(turn.steadyMs())
                 && !gaps.isOpen()
+                && !copy.isCopying()
                 && troubles.keySet().stream().noneMatch(this::has)
                 && !partition.log().cuts().awaitsRepair();
+    }
+
+    void close() {
+        copy.close();
     }
 
     void led() {
@@ -98,8 +104,8 @@ final class TroubledReplica {
         if (!view.hosts(known) || !view.isRegistered()) {
             return;
         }
-        Situation now = new Situation(
-                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class));
+        Situation now = withRoom(new Situation(
+                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class)));
         survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
         Stage before = absence.stage();
         if (before == Stage.SERVING) {
@@ -151,16 +157,24 @@ final class TroubledReplica {
                 .isPresent();
     }
 
+    /** Defers a copy that the disk's budget does not admit. */
+    private Situation withRoom(Situation now) {
+        if (absence.stage() == Stage.CUTTING) {
+            // The log may be cut already, and its size then tells nothing.
+            return now;
+        }
+        if (now.damage() == Damage.NONE) {
+            copy.follow(now);
+            return now;
+        }
+        return copy.admits(now, absence.stage() != Stage.SERVING) ? now : now.deferred();
+    }
+
     private Damage damage(boolean mayRepair) {
-        PartitionLog log = partition.log();
         if (!needsCopy()) {
             return Damage.NONE;
         }
-        // The cut files stay until the copy is complete.
-        double share = (log.logEndOffset() - log.cuts().repairOffset())
-                / (double) Math.max(1, log.logEndOffset() - log.tier().localStartOffset());
-        boolean hasRoom = log.space().hasRoomFor((long) (share * log.sizeBytes()), turn.nowMs());
-        if (!mayRepair || !hasRoom) {
+        if (!mayRepair) {
             return Damage.DEFERRED;
         }
         return has(Trouble.Stale.class) ? Damage.STALE : Damage.REPAIRABLE;
@@ -234,8 +248,10 @@ final class TroubledReplica {
                 check.forget();
                 troubles.remove(Trouble.Stale.class);
                 tools.news().cut(partition, turn);
+                copy.cut(done);
+            } else {
+                done.run();
             }
-            done.run();
         });
     }
 
@@ -250,7 +266,8 @@ final class TroubledReplica {
         if (has(Trouble.Stale.class)) {
             return Optional.of(State.STALE);
         }
-        if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
+        if (!now.isInSync()
+                && (isRepairing || copy.isCopying() || partition.log().cuts().awaitsRepair())) {
             return Optional.of(State.REPAIRING);
         }
         return has(Trouble.Damaged.class) || gaps.isOpen() ? Optional.of(State.DAMAGED) : Optional.empty();

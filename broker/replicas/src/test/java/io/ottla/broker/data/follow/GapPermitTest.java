@@ -49,6 +49,19 @@ class GapPermitTest {
     }
 
     @Test
+    void aRemovalBeyondTheCleanedPartOfACopyEndsItsPermit() {
+        permit.noteRemoved(50, 0);
+        permit.answered(true, DAY, NOW_MS, NOW_MS);
+
+        permit.noteRemoved(50, 0);
+        permit.noteRemoved(80, 80);
+        assertThat(permit.isValid(DAY, NOW_MS)).isTrue();
+
+        permit.noteRemoved(81, 80);
+        assertThat(permit.isValid(DAY, NOW_MS)).isFalse();
+    }
+
+    @Test
     void anAnswerThatLayUnreadRenewsNothing() {
         permit.answered(true, SECOND, NOW_MS, NOW_MS);
         long thawedMs = NOW_MS + SECOND.holdMs();

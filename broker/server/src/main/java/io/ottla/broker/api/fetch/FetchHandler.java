@@ -6,6 +6,7 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.fetchsession.FetchSessionRequest;
 import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.follow.Receipts;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Isolation;
@@ -128,7 +129,12 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
         }
-        Opening opening = new Opening(context, session, terms, responder);
+        Opening opening = new Opening(
+                context,
+                session,
+                terms,
+                responder,
+                terms.fromFollower() ? Receipts.wantedBy(request) : Optional.empty());
         Shard home = homeOf(session);
         home.send(opening);
         if (replicaId >= 0) {
@@ -252,6 +258,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         private final FetchSessionRequest session;
         private final FetchTerms terms;
         private final Responder<FetchResponse> responder;
+        private final Optional<FetchRequest.FetchPartition> receipt;
         /** Null until the fetch has begun; stays null if the request fails before that. */
         private Fetch fetch;
 
@@ -259,11 +266,13 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 RequestContext context,
                 FetchSessionRequest session,
                 FetchTerms terms,
-                Responder<FetchResponse> responder) {
+                Responder<FetchResponse> responder,
+                Optional<FetchRequest.FetchPartition> receipt) {
             this.context = context;
             this.session = session;
             this.terms = terms;
             this.responder = responder;
+            this.receipt = receipt;
         }
 
         @Override
@@ -304,6 +313,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 @Override
                 public void fetched(FetchAnswer<FetchedRecords> answer, int throttleTimeMs) {
                     FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
+                    if (receipt.isPresent()) {
+                        Receipts.issue(receipt.get(), response);
+                    }
                     responder.sendThrottled(response, throttleTimeMs);
                 }
 

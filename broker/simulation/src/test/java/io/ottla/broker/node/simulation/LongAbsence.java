@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Keeps a node away from a compacted topic until the others have removed a tombstone and the marker of a transaction.
@@ -37,7 +38,11 @@ final class LongAbsence {
                         host::losePower,
                         () -> host.process().orElseThrow().pause(Integer.MAX_VALUE)))
                 .run();
-        absence.compactWithoutIt();
+        if (cluster.random().nextBoolean()) {
+            absence.compactWithoutIt();
+        } else {
+            absence.compactUntilHeld();
+        }
         if (cluster.random().nextInt(4) == 0) {
             disks.restore(host);
         }
@@ -65,20 +70,36 @@ final class LongAbsence {
 
     /** Deletes the key and aborts the transaction, and waits until the other nodes have no trace of that. */
     void compactWithoutIt() {
+        delete();
+        compactUntil("the tombstone and the marker are gone", host -> !hasTraces(host));
+    }
+
+    /** Like {@link #compactWithoutIt}, but ends when they would be gone if no replica lacked them. */
+    void compactUntilHeld() {
+        delete();
+        long dueMs = partition.nowMs() + 6_000;
+        compactUntil("the tombstone and the marker are overdue", host -> partition.nowMs() > dueMs);
+    }
+
+    private void delete() {
         partition.await(
                 "the node is out of sync", () -> !partition.state().isr().contains(absent.id));
         partition.append(partition.tombstone(DELETED));
         partition.append(partition.abort(PRODUCER));
-        partition.await("the tombstone and the marker are gone", () -> {
+    }
+
+    /** Writes until all other nodes meet the condition. */
+    void compactUntil(String what, Predicate<SimulatedHost> condition) {
+        partition.await(what, () -> {
             for (int i = 0; i < 4; i++) {
                 partition.append(partition.batch("filler"));
             }
             cluster.run(1_000);
-            return cluster.hosts().stream().filter(host -> host != absent).noneMatch(this::hasTraces);
+            return cluster.hosts().stream().filter(host -> host != absent).allMatch(condition);
         });
     }
 
-    private boolean hasTraces(SimulatedHost host) {
+    boolean hasTraces(SimulatedHost host) {
         return partition.segments(host.id).stream()
                 .flatMap(segment -> host.files().batches(segment).stream())
                 .filter(batch -> batch.recordCount() > 0)

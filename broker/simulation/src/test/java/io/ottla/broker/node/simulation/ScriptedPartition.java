@@ -35,6 +35,7 @@ final class ScriptedPartition implements AutoCloseable {
     private static final int VALUE_BYTES = 400;
 
     final SimulatedCluster cluster;
+    private int index;
 
     ScriptedPartition(long seed) {
         this(seed, node -> "");
@@ -55,6 +56,13 @@ final class ScriptedPartition implements AutoCloseable {
         this.cluster = cluster;
     }
 
+    /** Another partition of the same topic, which must not be closed. */
+    ScriptedPartition sibling(int partition) {
+        ScriptedPartition sibling = new ScriptedPartition(cluster);
+        sibling.index = partition;
+        return sibling;
+    }
+
     /** Creates the topic, in the place of an earlier one. */
     void create(List<Integer> replicas) {
         cluster.operator().deleteTopic(KeyedWriter.TOPIC);
@@ -64,7 +72,7 @@ final class ScriptedPartition implements AutoCloseable {
 
     PartitionId id() {
         return cluster.metadata().partitions().stream()
-                .filter(id -> id.topic().equals(KeyedWriter.TOPIC))
+                .filter(id -> id.topic().equals(KeyedWriter.TOPIC) && id.partition() == index)
                 .findFirst()
                 .orElseThrow();
     }
@@ -168,7 +176,7 @@ final class ScriptedPartition implements AutoCloseable {
 
     /** Fetches from a node as a consumer with {@code read_committed}. */
     FetchResponse.PartitionData read(int node, long offset) {
-        FetchRequest request = Requests.fetchRequest(KeyedWriter.TOPIC, Requests.at(0, offset))
+        FetchRequest request = Requests.fetchRequest(KeyedWriter.TOPIC, Requests.at(index, offset))
                 .isolationLevel(READ_COMMITTED)
                 .minBytes(1)
                 .maxWaitMs(500);

@@ -6,6 +6,7 @@ import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.Refusal;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.io.WireWriter;
@@ -155,10 +156,16 @@ final class SimulatedConnections implements PeerCalls {
         private void answer(ApiMessage response) {
             if (response instanceof FetchResponse fetch && cluster.plan().passesForKafka(port.address)) {
                 fetch.responses()
-                        .forEach(topic -> topic.partitions().forEach(data -> data.unknownTaggedFields(List.of())));
+                        .forEach(topic -> topic.partitions()
+                                .forEach(data -> data.unknownTaggedFields(data.unknownTaggedFields().stream()
+                                        .filter(field -> field.tag() != PrivateTags.COMPACTION)
+                                        .toList())));
             }
             ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
             response.write(new WireWriter(bytes), version);
+            if (call.api() == ApiKey.FETCH && port.address > 0) {
+                network.countFetched(address, bytes.capacity());
+            }
             Runnable arrival = () -> {
                 if (isAwaited()) {
                     if (call.api() == ApiKey.FETCH) {

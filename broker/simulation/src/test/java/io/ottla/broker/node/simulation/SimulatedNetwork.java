@@ -34,6 +34,8 @@ final class SimulatedNetwork {
     /** What becomes of the messages that wait at a cut. */
     private final List<Runnable> whenMended = new ArrayList<>();
 
+    private final Map<Integer, Long> fetchedBytes = new HashMap<>();
+
     private boolean isLossy;
 
     private final Set<ApiKey> toSwallow = EnumSet.noneOf(ApiKey.class);
@@ -127,6 +129,15 @@ final class SimulatedNetwork {
     /** Delays each message from one address to another, as a saturated link does. */
     void slowDown(int from, int to, int delayMs) {
         delaysMs.put(new Link(from, to), delayMs);
+    }
+
+    void countFetched(int node, long bytes) {
+        fetchedBytes.merge(node, bytes, Long::sum);
+    }
+
+    /** The size of all answers that brokers have sent to a node's fetches. */
+    long fetchedBytes(int node) {
+        return fetchedBytes.getOrDefault(node, 0L);
     }
 
     boolean isTooLarge(int from, int to, IntSupplier bytes) {

@@ -1,0 +1,65 @@
+package io.ottla.storage.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.log.recovery.DroppedPages;
+import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.LogRecovery;
+import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.StoredMarks;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.storage.producer.ProducerSettings;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A compacted log with ten records is opened after a run of this release, or of a broker that keeps no marks. */
+class MarkRecoveryTest {
+    private final LogTestBed bed =
+            LogTestBed.simulated(1).with("cleanup.policy", "compact").open();
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # marks kept, stored mark, checkpoint, removed, cleaned
+            true,  0,  , 0,  20
+            true,  3, 8, 3,  20
+            true,  0, 8, 8,  20
+            false, 3, 8, 8,  0
+            false, 9, 8, 9,  0
+            false, 0,  , 10, 0
+            """)
+    void onlyKeptMarksAreBelieved(boolean areKept, long stored, Long checkpoint, long removed, long cleaned) {
+        bed.log.compactor().marks().beforeCopy(20);
+        bed.log.compactor().marks().raiseRemoved(stored);
+        for (int offset = 0; offset < 10; offset++) {
+            bed.log.stage(bed.replicated(offset, 0, "value"), AppendOrigin.REPLICATION, 0, bed.nowMs);
+        }
+        bed.log.write();
+        OptionalLong cleanedOffset = checkpoint == null ? OptionalLong.empty() : OptionalLong.of(checkpoint);
+
+        assertThat(recover(areKept, cleanedOffset)).isEqualTo(new CompactionMarks(removed, cleaned));
+        assertThat(recover(true, cleanedOffset))
+                .as("at the next start")
+                .isEqualTo(new CompactionMarks(removed, cleaned));
+    }
+
+    private CompactionMarks recover(boolean areKept, OptionalLong cleanedOffset) {
+        bed.disk = bed.simulatedDisk().afterKill();
+        RecoveryRequest request = new RecoveryRequest(
+                LogTestBed.PARTITION,
+                bed.folder,
+                bed.config(),
+                ProducerSettings.DEFAULTS,
+                LogCheckpoint.NONE.withCleanedOffset(cleanedOffset),
+                false,
+                bed.nowMs,
+                DroppedPages.NONE);
+        ExpectedLog expected =
+                new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, true, areKept);
+        StoredMarks marks = LogRecovery.recover(bed.disk, request, Optional.of(expected))
+                .files()
+                .marks();
+        return new CompactionMarks(marks.removed().offset(), marks.cleaned().offset());
+    }
+}
