@@ -26,23 +26,35 @@ final class CleanedSegment {
 
     private final Disk disk;
     private final Compaction.Plan plan;
-    private final LogSegment segment;
+    private final long baseOffset;
+    private final int bufferBytes;
     private final LongConsumer onWritten;
     private final RecordBatch view = new RecordBatch();
-    private final ByteBuffer pending;
+    /** Null until {@link #create}. */
+    private LogSegment segment;
+
+    private ByteBuffer pending;
 
     /** True once a batch had no room. Later ones are dropped, so the segment must not be used. */
     private boolean isTooLarge;
 
     /** @param onWritten gets the number of bytes of each write to the log file; it may block to limit the rate */
-    CleanedSegment(Disk disk, Compaction.Plan plan, long baseOffset, int bufferBytes, LongConsumer onWritten)
-            throws IOException {
+    CleanedSegment(Disk disk, Compaction.Plan plan, long baseOffset, int bufferBytes, LongConsumer onWritten) {
         this.disk = disk;
         this.plan = plan;
         this.onWritten = onWritten;
-        this.pending = ByteBuffer.allocate(Math.max(RecordBatch.HEADER_SIZE, bufferBytes));
-        this.segment =
-                LogSegment.createCleaned(new FilePool(disk, OPEN_FILES_MAX), plan.folder(), baseOffset, plan.nowMs());
+        this.baseOffset = baseOffset;
+        this.bufferBytes = bufferBytes;
+    }
+
+    boolean exists() {
+        return segment != null;
+    }
+
+    /** Creates the files, which must precede the first batch. */
+    void create() throws IOException {
+        pending = ByteBuffer.allocate(Math.max(RecordBatch.HEADER_SIZE, bufferBytes));
+        segment = LogSegment.createCleaned(new FilePool(disk, OPEN_FILES_MAX), plan.folder(), baseOffset, plan.nowMs());
     }
 
     void add(ByteBuffer batch) throws IOException {
@@ -57,7 +69,7 @@ final class CleanedSegment {
     }
 
     void noteAborted(AbortedTransaction transaction) throws IOException {
-        if (!isTooLarge) {
+        if (exists() && !isTooLarge) {
             segment.noteAborted(transaction);
         }
     }
@@ -110,7 +122,7 @@ final class CleanedSegment {
         return segment.facts();
     }
 
-    /** Deletes the files. Called when compaction has changed nothing, was cancelled or has failed. */
+    /** Deletes the files. Called when compaction was cancelled or has failed. */
     void delete() throws IOException {
         segment.close();
         for (Kind kind : Kind.values()) {

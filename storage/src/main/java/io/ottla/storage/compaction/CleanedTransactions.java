@@ -3,13 +3,13 @@ package io.ottla.storage.compaction;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.batch.ControlType;
 import io.ottla.wire.batch.RecordBatch;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 
 /**
@@ -19,7 +19,9 @@ import java.util.Set;
  */
 final class CleanedTransactions {
     /** Aborted transactions whose first record is still to come, by first offset. */
-    private final ArrayDeque<AbortedTransaction> upcoming = new ArrayDeque<>();
+    private final Queue<AbortedTransaction> upcoming =
+            new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset)
+                    .thenComparingLong(AbortedTransaction::lastOffset));
     /** Aborted transactions that have begun, by producer id. Their markers are still to come. */
     private final Map<Long, Aborted> aborted = new HashMap<>();
     /** Producers with records in a committed transaction. The transaction's marker is still to come. */
@@ -50,12 +52,9 @@ final class CleanedTransactions {
         private static final Marker MAY_GO = new Marker(true, Optional.empty());
     }
 
-    /** @param abortedTransactions the aborted transactions with records in the part of the log that is read */
-    CleanedTransactions(List<AbortedTransaction> abortedTransactions) {
-        abortedTransactions.stream()
-                .distinct()
-                .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
-                .forEach(upcoming::add);
+    /** Notes an aborted transaction, before its first batch. */
+    void expect(AbortedTransaction transaction) {
+        upcoming.add(transaction);
     }
 
     /** Notes the next batch of records. Returns true if the batch belongs to an aborted transaction. */

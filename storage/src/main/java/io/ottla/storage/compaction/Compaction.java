@@ -15,11 +15,13 @@ import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -36,11 +38,13 @@ public final class Compaction {
     private final Plan plan;
     private final Tools tools;
     private final KeyHash keyHash;
-    private final TreeSet<Long> baseOffsets = new TreeSet<>();
+
     private final CompactionCount count = new CompactionCount();
     private ByteBuffer block;
     private BatchFilter filter;
-    private Iterator<List<SegmentFacts>> groups;
+    private AbortedIndexes aborted;
+    private Deque<List<SegmentFacts>> groups;
+    private long readBytes;
     private long mappedOffset;
 
     /** Null unless a group stays as it was, because its new segment had no room. */
@@ -53,7 +57,7 @@ public final class Compaction {
      *
      * @param segments the segments before {@link DirtyRange#firstUncleanableOffset}, oldest first
      * @param highWatermark the end of the log's committed records
-     * @param aborted the aborted transactions that have records in these segments
+     * @param withAborts the segments of the whole log that have a transaction index
      * @param nowMs the time from which new delete horizons count
      * @param expiryMs tombstones and markers go if their horizon is no later than this
      * @param roomBytes tells how much more the new files may take
@@ -64,7 +68,7 @@ public final class Compaction {
             DirtyRange range,
             long logStartOffset,
             long highWatermark,
-            List<AbortedTransaction> aborted,
+            List<SegmentFacts> withAborts,
             LastRecords lastRecords,
             Rules rules,
             long nowMs,
@@ -115,7 +119,6 @@ public final class Compaction {
         this.tools = tools;
         this.keyHash = KeyHash.withSecretOf(random);
         this.mappedOffset = plan.range().firstDirtyOffset();
-        plan.segments().forEach(segment -> baseOffsets.add(segment.baseOffset()));
     }
 
     /** Makes {@link #next} throw {@link Cancelled} soon. */
@@ -133,6 +136,11 @@ public final class Compaction {
      */
     public long cleanedOffset() {
         return mappedOffset;
+    }
+
+    /** The progress towards {@link DirtyRange#bytesToRead}. */
+    public long readBytes() {
+        return readBytes;
     }
 
     public CompactionCount count() {
@@ -154,8 +162,8 @@ public final class Compaction {
         if (groups == null) {
             begin();
         }
-        while (groups.hasNext()) {
-            List<SegmentFacts> group = groups.next();
+        while (!groups.isEmpty()) {
+            List<SegmentFacts> group = groups.remove();
             Optional<SegmentFacts> cleaned = clean(group);
             if (cleaned.isPresent()) {
                 return Optional.of(new CleanedGroup(group, cleaned.get(), filter.removedOffset()));
@@ -183,9 +191,10 @@ public final class Compaction {
                 tools.mapBytes(),
                 tools.mapLoadFactor());
         mapKeys(keys);
+        aborted = new AbortedIndexes(tools.disk(), plan, 0);
         filter = new BatchFilter(
                 keys,
-                new CleanedTransactions(plan.aborted()),
+                aborted.transactions(),
                 plan.lastRecords(),
                 new BatchFilter.Limits(
                         mappedOffset,
@@ -198,12 +207,11 @@ public final class Compaction {
         List<SegmentFacts> mapped = plan.segments().stream()
                 .filter(segment -> segment.baseOffset() < mappedOffset)
                 .toList();
-        groups = SegmentGroups.of(
-                        mapped,
-                        Math.min(plan.rules().segmentBytes(), plan.roomBytes().getAsLong()),
-                        plan.rules().segmentIndexBytes(),
-                        range.firstUncleanableOffset())
-                .iterator();
+        groups = new ArrayDeque<>(SegmentGroups.of(
+                mapped,
+                Math.min(plan.rules().segmentBytes(), plan.roomBytes().getAsLong()),
+                plan.rules().segmentIndexBytes(),
+                range.firstUncleanableOffset()));
     }
 
     // Collecting keys.
@@ -212,16 +220,13 @@ public final class Compaction {
         List<SegmentFacts> dirty = plan.segments().stream()
                 .filter(segment -> endOf(segment) > plan.range().firstDirtyOffset())
                 .toList();
-        long from = dirty.getFirst().baseOffset();
-        // Leaves out aborted transactions that ended before the dirty segments. Their markers are not read here.
-        // Without its marker, a transaction would seem open, and later records of its producer would count as aborted.
-        CleanedTransactions transactions = new CleanedTransactions(plan.aborted().stream()
-                .filter(transaction -> transaction.lastOffset() >= from)
-                .toList());
+        AbortedIndexes indexes =
+                new AbortedIndexes(tools.disk(), plan, dirty.getFirst().baseOffset());
         long bytes = 0;
         for (SegmentFacts segment : dirty) {
             bytes += segment.sizeBytes();
-            if (!mapKeys(segment, keys, transactions)) {
+            indexes.readUpTo(endOf(segment));
+            if (!mapKeys(segment, keys, indexes.transactions())) {
                 break;
             }
             mappedOffset = endOf(segment);
@@ -233,9 +238,8 @@ public final class Compaction {
     private boolean mapKeys(SegmentFacts segment, OffsetMap keys, CleanedTransactions transactions)
             throws IOException, Cancelled {
         try (DiskFile file = tools.disk().open(pathOf(segment), Disk.Mode.READ)) {
-            BatchSource source = source(file, segment);
-            while (source.advance()) {
-                checkCancelled();
+            BatchSource source = source(file, segment, block);
+            while (advance(source)) {
                 if (source.batch().isEmpty()) {
                     continue;
                 }
@@ -279,81 +283,117 @@ public final class Compaction {
 
     // The segments.
 
-    /** Writes the segment that replaces a group; empty when nothing would change. */
+    /** Writes the segment that replaces a group; empty if the group, or its first segment, stays as it is. */
     private Optional<SegmentFacts> clean(List<SegmentFacts> group) throws IOException, Cancelled {
-        CleanedSegment target = new CleanedSegment(
-                tools.disk(), plan, group.getFirst().baseOffset(), tools.bufferBytes(), tools.throttle());
+        SegmentFacts first = group.getFirst();
+        List<SegmentFacts> others = group.subList(1, group.size());
+        CleanedSegment target =
+                new CleanedSegment(tools.disk(), plan, first.baseOffset(), tools.bufferBytes(), tools.throttle());
         boolean done = false;
         try {
-            boolean changed = group.size() > 1;
-            for (SegmentFacts segment : group) {
-                changed |= clean(segment, target);
+            if (!SegmentGroups.mayKeepFirst(group)) {
+                target.create();
             }
-            long bytes = group.stream().mapToLong(SegmentFacts::sizeBytes).sum();
-            if (changed && !target.fits()) {
+            clean(first, target);
+            if (!target.exists()) {
+                count.copied(first.sizeBytes(), first.sizeBytes());
+                if (!others.isEmpty()) {
+                    groups.addFirst(others);
+                }
+                return Optional.empty();
+            }
+            for (SegmentFacts segment : others) {
+                clean(segment, target);
+            }
+            if (!target.fits()) {
                 passedOver = new DiskFullException(plan.folder(), null);
                 filter.keepTombstonesAndMarkers();
                 return Optional.empty();
             }
-            if (!changed) {
-                count.copied(bytes, bytes);
-                return Optional.empty();
-            }
             SegmentFacts cleaned = target.finish();
-            count.copied(bytes, cleaned.sizeBytes());
+            count.copied(SegmentGroups.sizeBytes(group), cleaned.sizeBytes());
             checkCancelled();
             done = true;
             return Optional.of(cleaned);
         } finally {
-            if (!done) {
+            if (!done && target.exists()) {
                 target.delete();
             }
         }
     }
 
-    /** Copies what stays of a segment; returns whether anything has changed. */
-    private boolean clean(SegmentFacts segment, CleanedSegment target) throws IOException, Cancelled {
-        boolean changed = false;
+    /** Copies what stays of a segment. A target that does not exist is created only at the first change. */
+    private void clean(SegmentFacts segment, CleanedSegment target) throws IOException, Cancelled {
+        aborted.readUpTo(endOf(segment));
         List<AbortedTransaction> stillAborted = new ArrayList<>();
         try (DiskFile file = tools.disk().open(pathOf(segment), Disk.Mode.READ)) {
-            BatchSource source = source(file, segment);
-            while (source.advance()) {
-                checkCancelled();
-                BatchFilter.Verdict verdict = source.batch()
-                        .map(batch -> filter.filter(batch, stillAborted))
-                        .orElseGet(filter::keepUnread);
-                switch (verdict) {
-                    case BatchFilter.Verdict.Dropped dropped -> changed = true;
-                    case BatchFilter.Verdict.Kept kept -> target.add(source.storedBytes());
-                    case BatchFilter.Verdict.Replaced replaced -> {
-                        changed = true;
-                        target.add(replaced.batch());
-                    }
+            BatchSource source = source(file, segment, block);
+            int passedBatches = 0;
+            for (; advance(source); passedBatches++) {
+                ByteBuffer remains = remainsOf(source, stillAborted);
+                if (!target.exists() && !remains.equals(source.storedBytes())) {
+                    createWith(passedBatches, file, segment, target);
                 }
-                for (AbortedTransaction transaction : stillAborted) {
-                    target.noteAborted(transaction);
+                if (target.exists()) {
+                    target.add(remains);
                 }
-                stillAborted.clear();
+            }
+            if (!target.exists() && source.hasSkipped()) {
+                createWith(passedBatches, file, segment, target);
             }
             block = source.block();
-            return changed || source.hasSkipped();
+        }
+        for (AbortedTransaction transaction : stillAborted) {
+            target.noteAborted(transaction);
         }
     }
 
-    private BatchSource source(DiskFile file, SegmentFacts segment) {
+    private ByteBuffer remainsOf(BatchSource source, List<AbortedTransaction> stillAborted) {
+        BatchFilter.Verdict verdict =
+                source.batch().map(batch -> filter.filter(batch, stillAborted)).orElseGet(filter::keepUnread);
+        return switch (verdict) {
+            case BatchFilter.Verdict.Dropped dropped -> ByteBuffer.allocate(0);
+            case BatchFilter.Verdict.Kept kept -> source.storedBytes();
+            case BatchFilter.Verdict.Replaced replaced -> replaced.batch();
+        };
+    }
+
+    /** Creates the target with the first batches of a segment, which are read again. */
+    private void createWith(int batches, DiskFile file, SegmentFacts segment, CleanedSegment target)
+            throws IOException, Cancelled {
+        target.create();
+        BatchSource again = source(file, segment, ByteBuffer.allocate(Math.min(block.capacity(), segment.sizeBytes())));
+        for (int i = 0; i < batches && again.advance(); i++) {
+            checkCancelled();
+            target.add(again.storedBytes());
+        }
+    }
+
+    private boolean advance(BatchSource source) throws IOException, Cancelled {
+        checkCancelled();
+        boolean hasBatch = source.advance();
+        readBytes += hasBatch ? source.storedBytes().remaining() : 0;
+        return hasBatch;
+    }
+
+    private BatchSource source(DiskFile file, SegmentFacts segment, ByteBuffer buffer) {
         return new BatchSource(
                 file,
                 pathOf(segment),
                 segment,
                 new BatchSource.Bounds(plan.logStartOffset(), endOf(segment)),
-                block,
+                buffer,
                 tools);
     }
 
     /** The base offset of the next segment. */
     private long endOf(SegmentFacts segment) {
-        Long next = baseOffsets.higher(segment.baseOffset());
-        return next == null ? plan.range().firstUncleanableOffset() : next;
+        int next =
+                Collections.binarySearch(plan.segments(), segment, Comparator.comparingLong(SegmentFacts::baseOffset))
+                        + 1;
+        return next < plan.segments().size()
+                ? plan.segments().get(next).baseOffset()
+                : plan.range().firstUncleanableOffset();
     }
 
     private Path pathOf(SegmentFacts segment) {

@@ -22,10 +22,16 @@ public record DirtyRange(
      *
      * @param limitOffset records below this offset are replicated and on disk, and their transactions have ended
      * @param cleanedOffset where the last compaction has ended; empty when there was none
+     * @param sizeBytes the size of all segments
      */
-    public record Bounds(long logStartOffset, long limitOffset, long logEndOffset, OptionalLong cleanedOffset) {}
+    public record Bounds(
+            long logStartOffset, long limitOffset, long logEndOffset, OptionalLong cleanedOffset, long sizeBytes) {}
 
-    /** @param segments all segments of the log; the last one is active */
+    /**
+     * Looks only at the segments that were written since the last compaction.
+     *
+     * @param segments all segments of the log; the last one is active
+     */
     public static DirtyRange of(
             List<? extends DatedSegment> segments, Bounds bounds, CompactionConfig config, long nowMs)
             throws IOException {
@@ -41,14 +47,12 @@ public record DirtyRange(
             }
         }
         int uncleanable = Math.min(active, floor(segments, Math.max(firstDirty, limit)));
-        long cleanBytes = 0;
+        long cleanBytes = bounds.sizeBytes();
         long dirtyBytes = 0;
-        for (int i = 0; i < segments.size(); i++) {
-            cleanBytes +=
-                    segments.get(i).baseOffset() < firstDirty ? segments.get(i).sizeBytes() : 0;
-            dirtyBytes += i >= Math.min(dirtyIndex, uncleanable) && i < uncleanable
-                    ? segments.get(i).sizeBytes()
-                    : 0;
+        for (int i = dirtyIndex; i < segments.size(); i++) {
+            DatedSegment segment = segments.get(i);
+            cleanBytes -= segment.baseOffset() >= firstDirty ? segment.sizeBytes() : 0;
+            dirtyBytes += i < uncleanable ? segment.sizeBytes() : 0;
         }
         return new DirtyRange(
                 firstDirty,
@@ -94,6 +98,16 @@ public record DirtyRange(
     public double ratio() {
         long total = cleanBytes + dirtyBytes;
         return total == 0 ? 0 : (double) dirtyBytes / total;
+    }
+
+    /** The dirty part is read twice, first for its keys. */
+    public long bytesToRead() {
+        return cleanBytes + 2 * dirtyBytes;
+    }
+
+    /** The most that a new segment may take. */
+    public long roomBytes(int segmentBytes) {
+        return Math.min(segmentBytes, cleanBytes + dirtyBytes);
     }
 
     /** True if the log should be compacted now. */

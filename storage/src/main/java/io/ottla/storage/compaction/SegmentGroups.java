@@ -10,6 +10,9 @@ import java.util.List;
  * and more small segments.
  */
 final class SegmentGroups {
+    /** A smaller segment costs less to copy than to keep apart. */
+    private static final int KEPT_BYTES_MIN = 256 << 10;
+
     private SegmentGroups() {}
 
     /**
@@ -20,37 +23,53 @@ final class SegmentGroups {
     static List<List<SegmentFacts>> of(
             List<SegmentFacts> segments, long bytesMax, long indexBytesMax, long firstUncleanableOffset) {
         List<List<SegmentFacts>> groups = new ArrayList<>();
-        List<SegmentFacts> group = new ArrayList<>();
-        for (int i = 0; i < segments.size(); i++) {
-            SegmentFacts segment = segments.get(i);
-            long next = i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : firstUncleanableOffset;
-            group.add(segment);
-            boolean fits = sum(group, SegmentFacts::sizeBytes) <= bytesMax
-                    && sum(group, SegmentFacts::offsetEntries) * IndexLayout.OFFSET.entrySize() <= indexBytesMax
-                    && sum(group, SegmentFacts::timeEntries) * IndexLayout.TIME.entrySize() <= indexBytesMax
-                    && (segment.sizeBytes() == 0 || next - 1 - group.getFirst().baseOffset() <= Integer.MAX_VALUE);
-            if (!fits && group.size() > 1) {
-                group.removeLast();
-                groups.add(List.copyOf(group));
-                group.clear();
-                group.add(segment);
+        int first = 0;
+        while (first < segments.size()) {
+            Size size = Size.NONE.plus(segments.get(first));
+            int end = first + 1;
+            for (; end < segments.size(); end++) {
+                SegmentFacts segment = segments.get(end);
+                long next = end + 1 < segments.size() ? segments.get(end + 1).baseOffset() : firstUncleanableOffset;
+                boolean offsetsFit = segment.sizeBytes() == 0
+                        || next - 1 - segments.get(first).baseOffset() <= Integer.MAX_VALUE;
+                size = size.plus(segment);
+                if (!offsetsFit || !size.fits(bytesMax, indexBytesMax)) {
+                    break;
+                }
             }
-        }
-        if (!group.isEmpty()) {
-            groups.add(List.copyOf(group));
+            groups.add(segments.subList(first, end));
+            first = end;
         }
         return groups;
     }
 
-    private interface Measure {
-        int of(SegmentFacts segment);
+    /**
+     * True if the first segment of a group is left alone unless it loses records. Otherwise, each compaction would copy a
+     * large segment only to append a small one. The others join it once they are as large.
+     */
+    static boolean mayKeepFirst(List<SegmentFacts> group) {
+        long firstBytes = group.getFirst().sizeBytes();
+        return group.size() == 1 || (firstBytes >= KEPT_BYTES_MIN && 2 * firstBytes > sizeBytes(group));
     }
 
-    private static long sum(List<SegmentFacts> group, Measure measure) {
-        long sum = 0;
-        for (SegmentFacts segment : group) {
-            sum += measure.of(segment);
+    static long sizeBytes(List<SegmentFacts> group) {
+        return group.stream().mapToLong(SegmentFacts::sizeBytes).sum();
+    }
+
+    private record Size(long bytes, long offsetEntries, long timeEntries) {
+        static final Size NONE = new Size(0, 0, 0);
+
+        Size plus(SegmentFacts segment) {
+            return new Size(
+                    bytes + segment.sizeBytes(),
+                    offsetEntries + segment.offsetEntries(),
+                    timeEntries + segment.timeEntries());
         }
-        return sum;
+
+        boolean fits(long bytesMax, long indexBytesMax) {
+            return bytes <= bytesMax
+                    && offsetEntries * IndexLayout.OFFSET.entrySize() <= indexBytesMax
+                    && timeEntries * IndexLayout.TIME.entrySize() <= indexBytesMax;
+        }
     }
 }

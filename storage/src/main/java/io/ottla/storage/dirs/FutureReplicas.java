@@ -2,9 +2,11 @@ package io.ottla.storage.dirs;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -118,16 +120,33 @@ public final class FutureReplicas {
         }
     }
 
-    /**
-     * The renames that put a copy in the place of its log.
-     *
-     * @param id makes the name of the deleted folder unique
-     */
-    public ReplicaSwap swapOf(FutureFolder future, Uuid id) {
+    /** Opens a copy of the last run, whose records below {@code flushedOffset} are durable. The rule of {@link #create} holds. */
+    public RecoveredLog reopen(
+            FutureFolder future, long flushedOffset, LogConfig config, ProducerSettings producerSettings, long nowMs) {
+        dirs.forgetEarlierLog(future.partition(), future.dir());
+        RecoveredLog found = LogRecovery.recover(
+                disk,
+                new RecoveryRequest(
+                        future.partition(),
+                        future.folder(),
+                        config,
+                        producerSettings,
+                        LogCheckpoint.NONE.withRecoveryPoint(flushedOffset),
+                        false,
+                        nowMs,
+                        DroppedPages.NONE));
+        placement.expect(future);
+        return found;
+    }
+
+    /** The renames that put a copy in the place of its log. */
+    public ReplicaSwap swapOf(FutureFolder future) {
         LogDir from = placement.dirOf(future.partition()).orElseThrow();
         return new ReplicaSwap(
                 FolderContent.folderOf(from, future.partition()),
-                from.path().resolve(PartitionFolder.deletedNameOf(future.partition(), id)),
+                from.path()
+                        .resolve(PartitionFolder.replacedNameOf(
+                                future.folder().getFileName().toString())),
                 future.folder(),
                 FolderContent.folderOf(future.dir(), future.partition()));
     }
@@ -156,7 +175,7 @@ public final class FutureReplicas {
      *
      * @param isLostReplica true for a partition that has other replicas, and whose log was in a lost data folder
      * @param onFailure is told of each folder that fails, and takes it offline; the search goes on in the other folders
-     * @return the unfinished copies, which the caller has to {@link #drop}
+     * @return the unfinished copies, which the caller has to {@link #reopen} or {@link #drop}
      */
     public List<FutureFolder> settle(Predicate<TopicPartition> isLostReplica, Consumer<StorageFailure> onFailure) {
         List<FutureFolder> futures = new ArrayList<>();

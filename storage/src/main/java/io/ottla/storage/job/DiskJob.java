@@ -4,7 +4,6 @@ import io.ottla.storage.TopicPartition;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -19,10 +18,15 @@ import java.util.concurrent.atomic.AtomicLong;
  * </pre>
  */
 public final class DiskJob {
+    /** The reason to wait while other jobs of the same kind run. */
+    public static final String ITS_TURN = "its turn";
+
     /** A job without progress for so long loses its reservation, but may go on trying. */
     private static final long STALL_MS = 30_000;
 
-    private static final long NANOS_PER_MS = 1_000_000;
+    /** After a break, a job may do without a pause what its rate allows in this time. */
+    private static final long CATCH_UP_MS = 100;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final DiskJobs jobs;
@@ -30,13 +34,17 @@ public final class DiskJob {
     private final JobKind kind;
     private final TopicPartition partition;
     private final Path logDir;
-    private final IoBudget pace = new IoBudget();
+
     private final AtomicLong doneBytes = new AtomicLong();
 
     private volatile long roomBytes;
     private volatile long totalBytes;
-    private volatile String waitsFor = "its turn";
+    private volatile String waitsFor = ITS_TURN;
     private long stallsAtMs = NEVER;
+    /** The bytes by which the job was ahead of its rate at {@link #pacedMs}. */
+    private double aheadBytes;
+
+    private long pacedMs = NEVER;
     private boolean isRunning;
     private boolean isClosed;
 
@@ -82,7 +90,7 @@ public final class DiskJob {
     private Optional<String> lack() {
         List<DiskJob> ahead = budget.aheadOf(this);
         if (ahead.stream().filter(other -> other.kind == kind).count() >= kind.runningMax()) {
-            return Optional.of("its turn");
+            return Optional.of(ITS_TURN);
         }
         // A compaction learns only by trying how little remains of a segment.
         long neededBytes = kind == JobKind.COMPACTION ? 1 : reservedBytes();
@@ -97,7 +105,7 @@ public final class DiskJob {
                 ? Optional.empty()
                 : ahead.stream()
                         .max(Comparator.comparingLong(DiskJob::reservedBytes))
-                        .map(other -> "the room that " + other + " has reserved");
+                        .map(other -> "room that a " + other.kind.word() + " has reserved");
     }
 
     /** The room that the job may take now. */
@@ -110,24 +118,35 @@ public final class DiskJob {
         return ahead.stream().mapToLong(DiskJob::reservedBytes).sum();
     }
 
-    private long reservedBytes() {
-        return Math.max(0, roomBytes - heldBytes());
-    }
-
     /** A compaction needs its room again for each segment. */
-    private long heldBytes() {
-        return kind == JobKind.COMPACTION ? 0 : Math.min(roomBytes, doneBytes.get());
+    private long reservedBytes() {
+        return kind == JobKind.COMPACTION ? roomBytes : Math.max(0, roomBytes - doneBytes.get());
     }
 
     /** Counts a step. Returns the pause before the next one, in milliseconds. */
     public long done(long bytes, long steadyMs) {
         doneBytes.addAndGet(bytes);
-        long pauseMs = pace.pauseNanos(bytes, bytesPerSecond(), steadyMs * NANOS_PER_MS) / NANOS_PER_MS;
-        stallsAtMs = bytes > 0 ? steadyMs + pauseMs + STALL_MS : stallsAtMs;
+        pace(bytes, steadyMs);
+        stallsAtMs = bytes > 0 ? steadyMs + STALL_MS : stallsAtMs;
+        return pauseMs(steadyMs);
+    }
+
+    /** The rest of the pause. It follows a throttle that has changed meanwhile. */
+    public long pauseMs(long steadyMs) {
+        long pauseMs = pace(0, steadyMs);
+        stallsAtMs = pauseMs > 0 ? steadyMs + pauseMs + STALL_MS : stallsAtMs;
         return pauseMs;
     }
 
-    /** Sets the progress, for work that begins anew, goes on after a restart, or keeps {@link #bytesPerSecond} itself. */
+    private long pace(long bytes, long steadyMs) {
+        double bytesPerMs = bytesPerSecond() / 1_000;
+        long passedMs = pacedMs == NEVER ? 0 : steadyMs - pacedMs;
+        pacedMs = steadyMs;
+        aheadBytes = Math.max(aheadBytes - bytesPerMs * passedMs, -bytesPerMs * CATCH_UP_MS) + bytes;
+        return (long) Math.max(0, aheadBytes / bytesPerMs);
+    }
+
+    /** Sets the progress, where it is not the sum of the steps. */
     public void reached(long bytes) {
         if (doneBytes.getAndSet(bytes) != bytes) {
             stallsAtMs = NEVER;
@@ -180,11 +199,6 @@ public final class DiskJob {
 
     JobReport report() {
         long done = doneBytes.get();
-        return new JobReport(kind, partition, logDir, done, Math.max(done, totalBytes), heldBytes(), waitsFor);
-    }
-
-    @Override
-    public String toString() {
-        return "the " + kind.name().toLowerCase(Locale.ROOT) + " of " + partition;
+        return new JobReport(kind, partition, done, Math.max(done, totalBytes), waitsFor);
     }
 }

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The background jobs of a node. It touches no disk before the first job. Any thread may call it. */
 public final class DiskJobs {
+    private static final double UNLIMITED = 1e18;
+
     private final Disk disk;
     private final SpaceReserve reserve;
     private final Map<Path, DiskBudget> byFolder = new ConcurrentHashMap<>();
@@ -42,7 +44,7 @@ public final class DiskJobs {
 
     /** Limits all jobs of a kind together, on all disks. Without this call, they have no limit. */
     public void throttle(JobKind kind, double bytesPerSecond) {
-        throttles.put(kind, bytesPerSecond);
+        throttles.put(kind, Math.clamp(bytesPerSecond, 1, UNLIMITED));
     }
 
     /** The open jobs, by kind and partition. */
@@ -58,7 +60,7 @@ public final class DiskJobs {
         long sharers = byVolume.values().stream()
                 .mapToLong(budget -> budget.runningCount(job.kind()))
                 .sum();
-        return throttles.getOrDefault(job.kind(), Double.MAX_VALUE) / Math.max(1, sharers);
+        return throttles.getOrDefault(job.kind(), UNLIMITED) / Math.max(1, sharers);
     }
 
     /** The free room that jobs of a kind may use, whatever is reserved. */

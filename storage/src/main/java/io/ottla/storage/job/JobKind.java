@@ -1,5 +1,7 @@
 package io.ottla.storage.job;
 
+import java.util.Locale;
+
 /** The kinds of background work, in the order in which they get room. */
 public enum JobKind {
     /** Replaces a damaged range. It comes first, since a damaged log is not compacted. */
@@ -18,6 +20,10 @@ public enum JobKind {
 
     JobKind(int runningMax) {
         this.runningMax = runningMax;
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The kind's share of a disk's memory. Each running job holds one piece of about 1 MiB. */

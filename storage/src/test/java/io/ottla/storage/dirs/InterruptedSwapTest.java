@@ -33,7 +33,7 @@ class InterruptedSwapTest {
         dirs.create(PARTITION, TOPIC, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, false, 0);
         FutureFolder cancelled = copy(dirs, new Uuid(1, 1));
         Uuid id = new Uuid(2, 2);
-        ReplicaSwap swap = dirs.futures().swapOf(copy(dirs, id), id);
+        ReplicaSwap swap = dirs.futures().swapOf(copy(dirs, id));
         bed.disk.rename(swap.current(), swap.deleted());
 
         bed.disk = bed.disk.afterKill();
@@ -131,7 +131,7 @@ class InterruptedSwapTest {
         dirs.create(PARTITION, TOPIC, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, false, 0);
         Uuid id = new Uuid(1, 1);
         FutureFolder future = copy(dirs, id);
-        ReplicaSwap swap = dirs.futures().swapOf(future, id);
+        ReplicaSwap swap = dirs.futures().swapOf(future);
         bed.disk.inject((operation, path) -> {
             if (operation == Operation.RENAME && path.equals(swap.future())) {
                 bed.disk.limitOpenFiles(0);

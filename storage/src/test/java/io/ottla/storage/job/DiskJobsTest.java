@@ -41,7 +41,7 @@ class DiskJobsTest {
         DiskJob first = running(JobKind.COPY, 60);
         DiskJob second = open(JobKind.COPY, 60);
         assertThat(second.mayRun(0)).isFalse();
-        assertThat(second.report().waitsFor()).isEqualTo("the room that the copy of t-0 has reserved");
+        assertThat(second.report().waitsFor()).isEqualTo("room that a copy has reserved");
         assertThat(first.mayRun(0)).isTrue();
         first.close();
         assertThat(second.mayRun(0)).isTrue();
@@ -95,12 +95,22 @@ class DiskJobsTest {
     }
 
     @Test
+    void aPauseEndsWhenTheThrottleIsLifted() {
+        jobs.throttle(JobKind.MOVE, 1);
+        DiskJob job = running(JobKind.MOVE, 1);
+        assertThat(job.done(MIB, 0)).isGreaterThan(MIB);
+        jobs.throttle(JobKind.MOVE, Double.MAX_VALUE);
+        assertThat(job.pauseMs(1)).isZero();
+    }
+
+    @Test
     void runningJobsShareTheThrottleOfTheirKind() {
         jobs.throttle(JobKind.MOVE, 1_000);
         DiskJob first = running(JobKind.MOVE, 1);
         DiskJob second = running(JobKind.MOVE, 1);
         assertThat(first.done(50_000, 0)).isEqualTo(100_000);
         assertThat(first.mayRun(100_000)).isTrue();
+        assertThat(first.pauseMs(100_000)).isZero();
         assertThat(first.report().waitsFor()).as("a pause is no stall").isEmpty();
         second.close();
         assertThat(first.done(1_000, 100_000)).isEqualTo(1_000);

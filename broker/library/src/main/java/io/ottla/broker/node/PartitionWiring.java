@@ -15,6 +15,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
@@ -124,6 +125,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                     .forEach((name, reason) ->
                             signs.add(new Sign(Sign.Type.REPLICA_OFFLINE, Optional.of(name), 1, reason)));
         }
+        service().jobs().reports().forEach(job -> signs.add(Work.of(job).toSign()));
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

@@ -1,15 +1,27 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.data.cleaner.LoneDamage;
 import io.ottla.broker.data.cleaner.Scrubber;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.shard.Shard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
-/** The search for damaged records, and its metrics. A node that no other can join has nothing to repair them from. */
+/** The search for damaged records, and its metrics.  */
 final class ScrubWiring implements BrokerPart {
+    /** A single node loads none of this before, so that its start and a short life cost nothing. */
+    private static final long LONE_DELAY_MS = 60_000;
+
     private final Node node;
     private final Partitions partitions;
+
+    private volatile Scrubber scrubber;
+    private volatile LoneDamage lone;
+    private volatile boolean stopped;
 
     ScrubWiring(Node node, Partitions partitions) {
         this.node = node;
@@ -18,12 +30,15 @@ final class ScrubWiring implements BrokerPart {
 
     @Override
     public void beforeJoin(ControllerAccess cluster) {
-        if (!node.settings().controller().quorum().isOpen()) {
-            return;
+        if (node.settings().controller().quorum().isOpen()) {
+            countDamage();
         }
+    }
+
+    private void countDamage() {
         Counter findings = node.metrics().counter(MetricName.of("log_damage_found_total"));
         for (Shard shard : partitions.shards()) {
-            shard.send(
+            shard.sendEvenIfFull(
                     turn -> partitions.tableOf(shard).failures().onDamage((partition, later) -> findings.increment()));
         }
     }
@@ -31,10 +46,50 @@ final class ScrubWiring implements BrokerPart {
     @Override
     public void afterJoin() {
         long intervalMs = node.settings().scrubIntervalMs();
-        if (intervalMs > 0 && node.settings().controller().quorum().isOpen()) {
-            Scrubber scrubber = new Scrubber(partitions, intervalMs, node.metrics());
-            scrubber.start();
-            node.parts().add("The search for damage", scrubber::stop);
+        if (intervalMs <= 0) {
+            return;
         }
+        node.parts().add("The search for damage", this::stop);
+        if (node.settings().controller().quorum().isOpen()) {
+            start(intervalMs);
+        } else {
+            partitions
+                    .shards()
+                    .getFirst()
+                    .sendEvenIfFull(turn -> turn.timers()
+                            .at(turn.nowMs() + Math.min(intervalMs, LONE_DELAY_MS), nowMs -> startAlone(intervalMs)));
+        }
+    }
+
+    private void startAlone(long intervalMs) {
+        countDamage();
+        lone = new LoneDamage();
+        partitions.shards().forEach(shard -> shard.sendEvenIfFull(turn -> lone.watch(partitions.tableOf(shard), turn)));
+        start(intervalMs);
+    }
+
+    private void start(long intervalMs) {
+        scrubber = new Scrubber(partitions, intervalMs, node.metrics());
+        if (!stopped) {
+            scrubber.start();
+        }
+    }
+
+    private void stop() {
+        stopped = true;
+        if (scrubber != null) {
+            scrubber.stop();
+        }
+    }
+
+    @Override
+    public List<Sign> signs() {
+        List<Sign> signs = new ArrayList<>();
+        if (lone != null) {
+            lone.byLog()
+                    .forEach((name, range) ->
+                            signs.add(new Sign(Sign.Type.LONE_LOG_DAMAGED, Optional.of(name), 1, range.toString())));
+        }
+        return signs;
     }
 }

@@ -7,6 +7,8 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,7 +86,14 @@ public final class CompactionTask {
         return compaction.isCancelled();
     }
 
-    List<LogSegment> segments() {
-        return segments;
+    /** The progress towards {@link io.ottla.storage.compaction.DirtyRange#bytesToRead}. For the thread of {@link #next}. */
+    public long readBytes() {
+        return compaction.readBytes();
+    }
+
+    /** True if the segment was in the log when the task began. */
+    boolean covers(LogSegment segment) {
+        int index = Collections.binarySearch(segments, segment, Comparator.comparingLong(LogSegment::baseOffset));
+        return index >= 0 && segments.get(index) == segment;
     }
 }

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 
 /**
@@ -68,6 +70,18 @@ public final class LogCompactor {
         return uncleanable;
     }
 
+    /** Counts the times that segments were replaced since the log was opened. */
+    public int swaps() {
+        return log.segments.replacements();
+    }
+
+    /** The size of the segments that hold the offsets up to {@code toOffset}, which is excluded. */
+    public long bytesOfSegments(long fromOffset, long toOffset) {
+        return IntStream.rangeClosed(Math.max(0, log.segments.floor(fromOffset)), log.segments.floor(toOffset - 1))
+                .mapToLong(index -> log.segments.get(index).sizeBytes())
+                .sum();
+    }
+
     public boolean isRunning() {
         return running != null;
     }
@@ -100,9 +114,18 @@ public final class LogCompactor {
         return log.config().cleanup().compacts()
                 && !uncleanable
                 && running == null
-                && !awaitsRepair()
-                && !isPaused(nowMs)
-                && (!log.space.isShort(nowMs) || log.space.roomForCompaction() > 0);
+                && obstacle(nowMs).isEmpty();
+    }
+
+    /** The thing for which compaction has to wait, in words for operators. */
+    public Optional<String> obstacle(long nowMs) {
+        if (awaitsRepair()) {
+            return Optional.of("the repair of its log");
+        }
+        if (isPaused(nowMs)) {
+            return Optional.of("room, memory or open files");
+        }
+        return log.space.isShort(nowMs) && log.space.roomForCompaction() <= 0 ? Optional.of("room") : Optional.empty();
     }
 
     /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
@@ -123,8 +146,13 @@ public final class LogCompactor {
             return Optional.empty();
         }
         return Optional.of(DirtyRange.of(
-                log.segments.all(),
-                new DirtyRange.Bounds(log.logStartOffset(), limitOffset(), log.logEndOffset(), cleanedOffset),
+                log.segments.view(),
+                new DirtyRange.Bounds(
+                        log.logStartOffset(),
+                        limitOffset(),
+                        log.logEndOffset(),
+                        cleanedOffset,
+                        log.segments.sizeBytes()),
                 log.config().compaction(),
                 log.environment.expiryMs(nowMs)));
     }
@@ -155,29 +183,34 @@ public final class LogCompactor {
 
     /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
     public CompactionTask begin(DirtyRange range, Compaction.Tools tools, long nowMs) {
+        return begin(range, tools, log.space::roomForCompaction, nowMs);
+    }
+
+    /** @param roomBytes tells the task how much more its files may take */
+    public CompactionTask begin(DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs) {
         return guard.runRepeatable(
-                "compacting", () -> createTask(range, tools, nowMs, log.environment.expiryMs(nowMs)));
+                "compacting", () -> createTask(range, tools, roomBytes, nowMs, log.environment.expiryMs(nowMs)));
     }
 
     /** Like {@link #begin}, but acts as if it were {@code timeMs}, whatever the clocks say. */
     public CompactionTask beginAsOf(DirtyRange range, Compaction.Tools tools, long timeMs) {
         hold = new TombstoneHold(hold.copiedOffset(), hold.lackedOffset(), 0);
-        return guard.runRepeatable("compacting", () -> createTask(range, tools, timeMs, timeMs));
+        return guard.runRepeatable(
+                "compacting", () -> createTask(range, tools, log.space::roomForCompaction, timeMs, timeMs));
     }
 
-    private CompactionTask createTask(DirtyRange range, Compaction.Tools tools, long nowMs, long expiryMs)
-            throws IOException {
-        List<LogSegment> segments = log.segments.all().stream()
-                .filter(segment -> segment.baseOffset() < range.firstUncleanableOffset())
-                .toList();
-        List<SegmentFacts> facts = segments.stream().map(LogSegment::facts).toList();
+    private CompactionTask createTask(
+            DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs, long expiryMs) {
+        List<LogSegment> all = log.segments.view();
+        List<SegmentFacts> facts = all.stream().map(LogSegment::facts).toList();
+        List<LogSegment> segments = all.subList(0, log.segments.floor(range.firstUncleanableOffset() - 1) + 1);
         Compaction.Plan plan = new Compaction.Plan(
                 log.folder,
-                facts,
+                facts.subList(0, segments.size()),
                 range,
                 log.logStartOffset(),
                 log.highWatermark(),
-                reader.aborted(segments.getFirst().baseOffset(), range.firstUncleanableOffset()),
+                facts.stream().filter(segment -> segment.abortedEntries() > 0).toList(),
                 new LastRecords(log.producers.snapshot()),
                 new Compaction.Rules(
                         log.config().compaction().deleteRetentionMs(),
@@ -187,7 +220,7 @@ public final class LogCompactor {
                 nowMs,
                 expiryMs,
                 hold,
-                log.space::roomForCompaction);
+                roomBytes);
         begunMs = nowMs;
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
         running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
@@ -288,7 +321,7 @@ public final class LogCompactor {
             int index = log.segments.floor(replaced.baseOffset());
             if (index < 0
                     || index >= log.segments.count() - 1
-                    || !task.segments().contains(log.segments.get(index))
+                    || !task.covers(log.segments.get(index))
                     || log.segments.get(index).sizeBytes() != replaced.sizeBytes()) {
                 return false;
             }

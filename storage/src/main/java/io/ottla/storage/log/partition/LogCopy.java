@@ -7,22 +7,32 @@ import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerStateTable;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Bytes;
+import io.ottla.wire.io.MalformedMessage;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * Copies a log to another data folder while the log still gets new records. The caller reads slices of the log and adds
  * them in order, until the copy has all records. One thread at a time may use it.
+ *
+ * <p>The copy sums up the checksums of the batches that it gets, and {@link #verify} compares that with its files. So it
+ * notices any changed or missing batch, but carries over damage that the log has had before.
  */
 public final class LogCopy {
     /** A replicated batch keeps its own epoch. */
@@ -36,6 +46,13 @@ public final class LogCopy {
     private final PartitionLog copy;
     private final LogEnvironment environment;
 
+    private long addedDigest;
+    private long verifiedDigest;
+    private long verifiedOffset;
+    private boolean hasCheckpoint;
+    /** Null unless the copy is from an earlier run. */
+    private CopyCheckpoint resumed;
+
     /**
      * @param copy the log to write to, which is empty or has the first part of the copied log
      * @param environment the environment of the copy; no other log may use it
@@ -44,6 +61,79 @@ public final class LogCopy {
         this.copy = copy;
         this.environment = environment;
         environment.files().forceBeforeClosing();
+    }
+
+    /** Goes on with the copy of an earlier run. Before it adds records, the caller checks that it {@link #isStartOf} the log. */
+    public void resumeAt(CopyCheckpoint checkpoint, long nowMs) {
+        resumed = checkpoint;
+        hasCheckpoint = true;
+        addedDigest = checkpoint.digest();
+        copy.truncateTo(checkpoint.endOffset(), nowMs);
+        deleteRemovedFiles();
+    }
+
+    /**
+     * True if the log has the last batch of a resumed copy, and all tombstones and markers that the copy needs. As between
+     * replicas, the earlier batches then agree too. For the log's owner.
+     */
+    public boolean isStartOf(PartitionLog log) {
+        long lastOffset = endOffset() - 1;
+        if (copy.logStartOffset() > log.tier().localStartOffset() || !resumed.hasRestIn(log)) {
+            return false;
+        }
+        try {
+            Part own = partOf(copy, lastOffset, 1);
+            return own.nextOffset() > lastOffset && own.equals(partOf(log, lastOffset, 1));
+        } catch (IOException | CorruptLogException | MalformedMessage unreadable) {
+            return false;
+        }
+    }
+
+    /** True if all records were read back. */
+    public boolean isVerified() {
+        return verifiedOffset >= endOffset();
+    }
+
+    /** Reads back about {@code maxBytes} more. Returns false if the files turn out to differ from the added batches. */
+    public boolean verify(int maxBytes) {
+        try {
+            long fromOffset = Math.max(verifiedOffset, copy.tier().localStartOffset());
+            Part part = partOf(copy, fromOffset, maxBytes);
+            verifiedDigest += part.digest();
+            verifiedOffset = part.nextOffset() > fromOffset ? Math.min(part.nextOffset(), endOffset()) : endOffset();
+            return !isVerified() || verifiedDigest == addedDigest;
+        } catch (CorruptLogException | MalformedMessage | EOFException damaged) {
+            return false;
+        } catch (IOException refused) {
+            throw failure("checking", refused);
+        }
+    }
+
+    /** The whole batches of one read. */
+    private record Part(long nextOffset, long digest) {}
+
+    private Part partOf(PartitionLog log, long fromOffset, int maxBytes) throws IOException {
+        Part part = new Part(fromOffset, 0);
+        if (log.read(fromOffset, maxBytes, AtLeast.ONE_BATCH, log.logEndOffset()) instanceof LogSlice slice
+                && !slice.isEmpty()) {
+            try {
+                BatchCursor batches = new BatchCursor(read(slice));
+                while (batches.advance()) {
+                    RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                    part = new Part(batch.nextOffset(), part.digest() + checksumOf(batch));
+                }
+            } finally {
+                slice.release();
+            }
+        }
+        return part;
+    }
+
+    /** Unlike the batch's own CRC, this covers its offset and its leader epoch. */
+    private static long checksumOf(RecordBatch batch) {
+        CRC32C crc = new CRC32C();
+        crc.update(batch.bytes());
+        return crc.getValue();
     }
 
     /** The log is copied up to this offset. */
@@ -94,20 +184,34 @@ public final class LogCopy {
         }
         BatchCursor batches = new BatchCursor(read(slice));
         boolean anew = fromOffset > endOffset() || copy.sizeBytes() == 0;
-        while (batches.advance()) {
-            RecordBatch batch = LegacyBatch.upgraded(batches.batch());
-            if (anew) {
-                // Readers may start at fromOffset even if compaction has left no record there.
-                restartAt(Math.min(fromOffset, batch.baseOffset()), nowMs);
-                anew = false;
+        List<Part> staged = new ArrayList<>();
+        try {
+            while (batches.advance()) {
+                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                if (anew) {
+                    // Readers may start at fromOffset even if compaction has left no record there.
+                    restartAt(Math.min(fromOffset, batch.baseOffset()), nowMs);
+                    anew = false;
+                }
+                staged.add(new Part(batch.nextOffset(), checksumOf(batch)));
+                stage(batch, nowMs);
             }
-            if (copy.stage(batch.bytes(), AppendOrigin.REPLICATION, NO_EPOCH, nowMs)
-                    instanceof StageResult.Rejected rejected) {
-                throw new IllegalStateException("A batch of " + copy.partition() + " at offset " + batch.baseOffset()
-                        + " cannot be added to the copy: " + rejected.message());
-            }
+            copy.write();
+        } finally {
+            // After a shortage, only some of the batches are written.
+            addedDigest += staged.stream()
+                    .filter(part -> part.nextOffset() <= endOffset())
+                    .mapToLong(Part::digest)
+                    .sum();
         }
-        copy.write();
+    }
+
+    private void stage(RecordBatch batch, long nowMs) {
+        if (copy.stage(batch.bytes(), AppendOrigin.REPLICATION, NO_EPOCH, nowMs)
+                instanceof StageResult.Rejected rejected) {
+            throw new IllegalStateException("A batch of " + copy.partition() + " at offset " + batch.baseOffset()
+                    + " cannot be added to the copy: " + rejected.message());
+        }
     }
 
     private ByteBuffer read(LogSlice slice) throws IOException {
@@ -125,6 +229,7 @@ public final class LogCopy {
 
     /** Removes what was copied. The copy then begins at {@code offset}. */
     public void restartAt(long offset, long nowMs) {
+        forgetAll();
         if (copy.logEndOffset() != offset || copy.sizeBytes() > 0) {
             copy.truncateFullyAndStartAt(offset, nowMs);
             deleteRemovedFiles();
@@ -133,8 +238,50 @@ public final class LogCopy {
 
     /** Removes what was copied. The copy then continues after the log's records in the bucket. */
     public void continueAfter(LogPast past, long nowMs) {
+        forgetAll();
         copy.continueAfter(past, nowMs);
         deleteRemovedFiles();
+    }
+
+    private void forgetAll() {
+        deleteCheckpoint();
+        addedDigest = 0;
+        verifiedDigest = 0;
+        verifiedOffset = 0;
+    }
+
+    private void deleteCheckpoint() {
+        try {
+            if (hasCheckpoint) {
+                CopyCheckpoint.delete(environment.disk(), folder());
+                hasCheckpoint = false;
+            }
+        } catch (IOException refused) {
+            throw failure("changing", refused);
+        }
+    }
+
+    /** Describes the present progress. For the log's owner. */
+    public CopyCheckpoint checkpointIn(PartitionLog log) {
+        long closedOffset = log.activeFile().baseOffset();
+        return new CopyCheckpoint(
+                endOffset(), addedDigest, closedOffset, log.compactor().bytesOfSegments(endOffset(), closedOffset));
+    }
+
+    /** Syncs the copy to disk, and lets the next start go on from its end. */
+    public void store(CopyCheckpoint checkpoint) {
+        flush();
+        hasCheckpoint = true;
+        try {
+            checkpoint.write(environment.disk(), folder());
+        } catch (IOException refused) {
+            throw failure("storing", refused);
+        }
+    }
+
+    private StorageFailure failure(String work, IOException refused) {
+        return StorageFailure.of(
+                folder().toAbsolutePath().getParent(), work + " the copy of " + copy.partition(), refused);
     }
 
     /** Copies have no readers, so the files can be deleted at once. */
@@ -172,6 +319,7 @@ public final class LogCopy {
             copy.producers().restore(known, copy.logEndOffset());
             copy.roll(nowMs);
         }
+        deleteCheckpoint();
         long writtenBytes = sizeBytes();
         copy.closing().close();
         requireStored(writtenBytes);
@@ -191,8 +339,7 @@ public final class LogCopy {
                 throw new NoSuchFileException("a segment of " + folder());
             }
         } catch (IOException refused) {
-            throw StorageFailure.of(
-                    folder().toAbsolutePath().getParent(), "checking the copy of " + copy.partition(), refused);
+            throw failure("checking", refused);
         }
     }
 

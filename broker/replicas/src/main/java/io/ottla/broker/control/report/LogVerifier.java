@@ -7,6 +7,8 @@ import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.Queue;
  */
 final class LogVerifier implements PartitionWatcher {
     private static final int PIECE_BYTES = 1 << 20;
+    private static final long PAUSE_MS = 20;
 
     private final PartitionTable table;
     private final ClusterViews views;
@@ -34,7 +37,10 @@ final class LogVerifier implements PartitionWatcher {
         long checkedOffset;
         long offsetToCheck;
         long offsetToForce;
-        boolean isQueued;
+        /** Null unless the log is in the queue. */
+        DiskJob job;
+
+        long checkedBytes;
 
         Progress(Partition partition) {
             this.partition = partition;
@@ -43,6 +49,11 @@ final class LogVerifier implements PartitionWatcher {
         long nextOffset() {
             PartitionLog log = partition.log();
             return Math.max(checkedOffset, log.tier().localStartOffset());
+        }
+
+        void closeJob() {
+            job.close();
+            job = null;
         }
 
         boolean isChecked() {
@@ -71,8 +82,10 @@ final class LogVerifier implements PartitionWatcher {
         if (progress.isChecked()) {
             return force(progress, turn);
         }
-        if (!progress.isQueued) {
-            progress.isQueued = true;
+        if (progress.job == null) {
+            progress.job = log.openJob(JobKind.CHECK);
+            progress.job.needs(0, log.sizeBytes());
+            progress.job.reached(progress.checkedBytes);
             reading.add(progress);
             if (reading.size() == 1) {
                 readNext(turn);
@@ -94,26 +107,34 @@ final class LogVerifier implements PartitionWatcher {
             if (logs.get(progress.partition.name()) == progress
                     && !progress.partition.log().health().isDamaged()) {
                 if (!progress.isChecked()) {
-                    readPiece(progress);
+                    readPiece(progress, turn);
                     return;
                 }
                 force(progress, turn);
             }
-            reading.remove().isQueued = false;
+            reading.remove().closeJob();
         }
     }
 
     /** A read that has failed is repeated by the next {@link #verify}. */
-    private void readPiece(Progress progress) {
+    private void readPiece(Progress progress, ShardTurn turn) {
+        if (!progress.job.mayRun(turn.steadyMs()) || progress.job.pauseMs(turn.steadyMs()) > 0) {
+            turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> readNext(turn));
+            return;
+        }
         long offset = progress.nextOffset();
-        table.coldReads().scrub(progress.partition, offset, PIECE_BYTES, (read, turn) -> {
+        table.coldReads().scrub(progress.partition, offset, PIECE_BYTES, (read, later) -> {
             reading.remove();
             progress.checkedOffset = read.nextOffset();
-            progress.isQueued = read.nextOffset() > offset;
-            if (progress.isQueued) {
+            progress.checkedBytes += read.readBytes();
+            progress.job.done(read.readBytes(), later.steadyMs());
+            if (read.nextOffset() > offset) {
+                progress.job.waitFor(DiskJob.ITS_TURN);
                 reading.add(progress);
+            } else {
+                progress.closeJob();
             }
-            readNext(turn);
+            readNext(later);
         });
     }
 

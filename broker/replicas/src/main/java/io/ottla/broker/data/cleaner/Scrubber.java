@@ -11,7 +11,8 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.job.IoBudget;
+import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.nio.file.Path;
@@ -47,7 +48,6 @@ public final class Scrubber {
 
     private static final long FIRST_PAUSE_MS = 60_000;
     private static final long STORE_EVERY_MS = 60_000;
-    private static final long NANOS_PER_MS = 1_000_000;
 
     /** A piece may fail once because compaction has replaced its file. */
     private static final int ATTEMPTS = 3;
@@ -63,7 +63,8 @@ public final class Scrubber {
     private final NavigableMap<TopicPartition, Long> ends = new TreeMap<>();
 
     private final Set<Path> logDirs = new TreeSet<>();
-    private final IoBudget budget = new IoBudget();
+    /** The work on the first of these logs; null until it begins. */
+    private DiskJob job;
 
     /** Null until it is read from its file. */
     private ScrubPosition position;
@@ -96,7 +97,9 @@ public final class Scrubber {
 
     private void on(Shard shard, Consumer<ShardTurn> step) {
         shard.sendEvenIfFull(turn -> {
-            if (!stopped) {
+            if (stopped) {
+                closeJob();
+            } else {
                 step.accept(turn);
             }
         });
@@ -180,8 +183,13 @@ public final class Scrubber {
         OptionalLong start = partition == null ? OptionalLong.empty() : startOfPiece(partition.log());
         if (start.isEmpty()) {
             ends.remove(name);
+            closeJob();
             failures = 0;
             next(turn);
+            return;
+        }
+        if (!jobOf(partition.log(), table).mayRun(spentMs)) {
+            pause(0, turn);
             return;
         }
         long begunMs = turn.steadyMs();
@@ -194,6 +202,24 @@ public final class Scrubber {
             spentMs += later.steadyMs() - begunMs;
             pause(read.readBytes(), later);
         });
+    }
+
+    private DiskJob jobOf(PartitionLog log, PartitionTable table) {
+        if (job == null) {
+            table.environment()
+                    .jobs()
+                    .throttle(JobKind.SCRUB, Math.max(BYTES_PER_SECOND_MIN, 2_000.0 * roundBytes / intervalMs));
+            job = log.openJob(JobKind.SCRUB);
+            job.needs(0, log.sizeBytes());
+        }
+        return job;
+    }
+
+    private void closeJob() {
+        if (job != null) {
+            job.close();
+            job = null;
+        }
     }
 
     /** Empty if the log is done with. */
@@ -216,9 +242,7 @@ public final class Scrubber {
     }
 
     private void pause(int readBytes, ShardTurn turn) {
-        double bytesPerSecond = Math.max(BYTES_PER_SECOND_MIN, 2_000.0 * roundBytes / intervalMs);
-        long pauseMs = budget.pauseNanos(Math.max(SEEK_BYTES, readBytes), bytesPerSecond, spentMs * NANOS_PER_MS)
-                / NANOS_PER_MS;
+        long pauseMs = job.done(Math.max(SEEK_BYTES, readBytes), spentMs);
         spentMs += pauseMs;
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> next(turn));
     }

@@ -11,10 +11,15 @@ import io.ottla.broker.shard.Timers;
 import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
+import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.compact.CompactionTask;
 import io.ottla.storage.segment.CorruptLogException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -45,11 +50,14 @@ final class ShardCleaner {
     private final LogCleaner common;
     private final Runnable onProgress;
     private final CleanerFigures figures;
+    private final CompactionJobs jobs = new CompactionJobs();
     private Timers.Timer nextSearch;
     private long begunMs;
     private State state = State.IDLE;
     private boolean stopped;
     private Partition compacting;
+    private DiskJob job;
+    private CompactionTask running;
 
     /** The start of the present pause for very slow disks, by the steady clock. */
     private long slowSinceMs = NO_SLOW_DISK;
@@ -60,11 +68,12 @@ final class ShardCleaner {
         COMPACTING
     }
 
-    /** The log to compact next. */
-    private record Choice(Partition partition, DirtyRange range) {
-        boolean comesBefore(Choice other) {
+    /** A log that is due. The dirtiest comes first. */
+    private record Choice(Partition partition, DirtyRange range, DiskJob job) implements Comparable<Choice> {
+        @Override
+        public int compareTo(Choice other) {
             int order = Double.compare(other.range.ratio(), range.ratio());
-            return order != 0 ? order < 0 : partition.name().compareTo(other.partition.name()) < 0;
+            return order != 0 ? order : partition.name().compareTo(other.partition.name());
         }
     }
 
@@ -106,10 +115,17 @@ final class ShardCleaner {
 
     /** Applies changed settings: with a shorter backoff, the next search comes earlier. */
     void configured(ShardTurn turn) {
+        applyThrottle();
         if (nextSearch != null && !stopped) {
             nextSearch.cancel();
             start(turn);
         }
+    }
+
+    private void applyThrottle() {
+        table.environment()
+                .jobs()
+                .throttle(JobKind.COMPACTION, common.settings().bytesPerSecond());
     }
 
     Shard shard() {
@@ -125,14 +141,23 @@ final class ShardCleaner {
     }
 
     private void search(ShardTurn turn) {
-        if (state == State.IDLE && !stopped && choose(turn).isPresent()) {
+        if (state == State.IDLE && !stopped && !findDue(turn).isEmpty()) {
             state = State.ASKING;
             common.slots().want(() -> table.shard().sendEvenIfFull(this::granted));
         }
     }
 
+    /** Returns the dirtiest log that gets a reservation. */
     private Optional<Choice> choose(ShardTurn turn) {
-        Choice best = null;
+        Queue<Choice> due = new PriorityQueue<>(findDue(turn));
+        while (!due.isEmpty() && !due.element().job().mayRun(turn.steadyMs())) {
+            due.remove();
+        }
+        return Optional.ofNullable(due.peek());
+    }
+
+    private List<Choice> findDue(ShardTurn turn) {
+        List<Choice> due = new ArrayList<>();
         CleanerFigures.Search search = new CleanerFigures.Search();
         List<Partition> compacted = table.compacted();
         slowSinceMs = compacted.stream().anyMatch(table.writes()::isVerySlow)
@@ -143,18 +168,36 @@ final class ShardCleaner {
             Optional<DirtyRange> dirty = dirtyRange(partition, turn);
             dirty.ifPresent(search::add);
             if (dirty.isPresent() && partition.log().compactor().isDue(dirty.get(), turn.nowMs())) {
-                Choice choice = new Choice(partition, dirty.get());
-                best = best == null || choice.comesBefore(best) ? choice : best;
+                DiskJob waiting = jobs.note(partition.log(), DiskJob.ITS_TURN);
+                waiting.needs(
+                        dirty.get()
+                                .roomBytes(partition.settings().log().segments().bytes()),
+                        dirty.get().bytesToRead());
+                due.add(new Choice(partition, dirty.get(), waiting));
+            } else if (dirty.isEmpty()) {
+                obstacle(partition, turn).ifPresent(reason -> jobs.note(partition.log(), reason));
             }
         }
+        jobs.endSearch();
         figures.searched(search, turn.nowMs());
-        return Optional.ofNullable(best);
+        return due;
+    }
+
+    private Optional<String> obstacle(Partition partition, ShardTurn turn) {
+        if (paused.test(partition)) {
+            return Optional.of("the move of its log");
+        }
+        return waitsForDisk(partition, turn)
+                ? Optional.of("a slow disk")
+                : partition.log().compactor().obstacle(turn.nowMs());
+    }
+
+    private boolean waitsForDisk(Partition partition, ShardTurn turn) {
+        return table.writes().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
     }
 
     private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
-        boolean waitsForDisk =
-                table.writes().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
-        return paused.test(partition) || waitsForDisk
+        return paused.test(partition) || waitsForDisk(partition, turn)
                 ? Optional.empty()
                 : table.failures()
                         .guarded(
@@ -182,6 +225,9 @@ final class ShardCleaner {
             return;
         }
         Partition partition = choice.get().partition();
+        job = choice.get().job();
+        jobs.handOver(partition.log());
+        applyThrottle();
         partition
                 .log()
                 .compactor()
@@ -190,12 +236,15 @@ final class ShardCleaner {
                 .guarded(
                         partition,
                         turn,
-                        () -> Optional.of(
-                                partition.log().compactor().begin(choice.get().range(), tools(), turn.nowMs())),
+                        () -> Optional.of(partition
+                                .log()
+                                .compactor()
+                                .begin(choice.get().range(), tools(), job::availableBytes, turn.nowMs())),
                         Optional::empty);
         if (task.isPresent()) {
             state = State.COMPACTING;
             compacting = partition;
+            running = task.get();
             begunMs = turn.steadyMs();
             begin(task.get());
         } else {
@@ -229,7 +278,13 @@ final class ShardCleaner {
                 now.mapLoadFactor(),
                 now.bufferBytes(),
                 TopicSettings.REPACKED_BYTES_MAX,
-                common.work().throttles().apply(() -> common.settings().bytesPerSecondOfOne()));
+                this::pace);
+    }
+
+    /** Runs on the cleaner's thread, which owns the job during a step. */
+    private void pace(long bytes) {
+        common.work().pacer().pace(job, bytes, running::isCancelled);
+        job.reached(running.readBytes());
     }
 
     private void submit(CompactionTask task) {
@@ -283,6 +338,11 @@ final class ShardCleaner {
     private void end() {
         state = State.IDLE;
         compacting = null;
+        running = null;
+        if (job != null) {
+            job.close();
+            job = null;
+        }
         common.slots().release();
     }
 }

@@ -25,7 +25,7 @@ public interface DiskThreads {
     CleanerWork cleaners();
 
     /** Threads that copy logs to other data folders. */
-    CopyWork copiers();
+    DiskWork copiers();
 
     /** Threads that run the last fsyncs when the broker stops, after the flushers have ended. */
     DiskWork closers();

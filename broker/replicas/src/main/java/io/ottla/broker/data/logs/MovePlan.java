@@ -5,7 +5,7 @@ package io.ottla.broker.data.logs;
  * state.
  *
  * <pre>
- *   copy ──all known records are copied and durable──► finish: the log's owner copies the rest, and swaps the logs
+ *   copy ──all known records are copied and checked──► finish: the log's owner copies the rest, and swaps the logs
  *    ▲                                                    │
  *    └── the rest is too large for this step ─────────────┘
  * </pre>
@@ -17,7 +17,7 @@ final class MovePlan {
      * The progress of a move.
      *
      * @param copiedTo the log is copied up to this offset
-     * @param durableTo the copy is durable up to this offset. The copy is flushed only when it reaches the log's end.
+     * @param durableTo the copy is durable and verified up to this offset. That is done when it reaches the log's end.
      *     Until then, this offset is lower than {@code copiedTo}
      * @param logStart the first offset on disk
      * @param logEnd the log end offset

@@ -20,6 +20,8 @@ import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.job.DiskJobs;
+import io.ottla.storage.job.JobKind;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +73,7 @@ public final class PartitionService {
     private void configure(ClusterView view) {
         store.logs().dirs().cordon(cordonedDirs());
         cleaner.configure(view.brokerConfigs());
+        jobs().throttle(JobKind.MOVE, view.moveBytesPerSecond());
     }
 
     /** See {@link LogCleaner#holdTombstonesFor}. */
@@ -141,6 +144,14 @@ public final class PartitionService {
     public LogDirReports reports() {
         return new LogDirReports(
                 store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves, startEnded);
+    }
+
+    /** The background work on all data folders. Safe from any thread. */
+    public DiskJobs jobs() {
+        return partitions()
+                .tableOf(partitions().shards().getFirst())
+                .environment()
+                .jobs();
     }
 
     public SpaceHistory spaces() {

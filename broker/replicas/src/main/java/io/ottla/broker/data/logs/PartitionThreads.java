@@ -2,7 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.partition.DiskWork;
-import io.ottla.storage.job.IoBudget;
+import io.ottla.storage.job.DiskJob;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -13,8 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.DoubleSupplier;
-import java.util.function.LongConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +34,8 @@ public final class PartitionThreads implements RunningDiskThreads {
     private static final long END_PATIENCE_S = 60;
     /** A log cannot be closed during a flush, and a slow disk may need minutes for a flush of large segments. */
     private static final long FLUSH_PATIENCE_S = 1_800;
-    /** The longest pause of a throttled compaction. A cancelled compaction ends only after its pause. */
-    private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+    /** A throttled compaction wakes this often, to see if it is cancelled or has a new rate. */
+    private static final long LONGEST_SLEEP_MS = 200;
 
     private static final long THREAD_IDLE_S = 5;
     private static final Logger LOG = LoggerFactory.getLogger(PartitionThreads.class);
@@ -133,13 +132,13 @@ public final class PartitionThreads implements RunningDiskThreads {
     }
 
     @Override
-    public CopyWork copiers() {
-        return new CopyWork(on(copiers), bytesPerSecond -> throttle(() -> bytesPerSecond));
+    public DiskWork copiers() {
+        return on(copiers);
     }
 
     @Override
     public CleanerWork cleaners() {
-        return new CleanerWork(on(cleaners), this::resizeCleaners, PartitionThreads::throttle);
+        return new CleanerWork(on(cleaners), this::resizeCleaners, PartitionThreads::pace);
     }
 
     private void resizeCleaners(int threads) {
@@ -156,27 +155,20 @@ public final class PartitionThreads implements RunningDiskThreads {
         return (task, done) -> threads.execute(() -> DiskWork.run(task, done));
     }
 
-    /**
-     * Creates a throttle for one compaction or copy. The working thread must call the throttle after each read and
-     * write. The call sleeps if the thread exceeds the limit.
-     */
-    private static LongConsumer throttle(DoubleSupplier bytesPerSecond) {
-        IoBudget budget = new IoBudget();
-        return bytes -> {
-            long pauseNanos = budget.pauseNanos(bytes, bytesPerSecond.getAsDouble(), System.nanoTime());
-            if (pauseNanos > 0) {
-                pause(Math.min(pauseNanos, LONGEST_PAUSE_NANOS));
-            }
-        };
-    }
-
-    /** Returns early when the thread is interrupted. */
-    private static void pause(long nanos) {
+    private static void pace(DiskJob job, long bytes, BooleanSupplier isCancelled) {
         try {
-            TimeUnit.NANOSECONDS.sleep(nanos);
+            long pauseMs = job.done(bytes, steadyMs());
+            while (pauseMs > 0 && !isCancelled.getAsBoolean()) {
+                Thread.sleep(Math.min(pauseMs, LONGEST_SLEEP_MS));
+                pauseMs = job.pauseMs(steadyMs());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static long steadyMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     @Override

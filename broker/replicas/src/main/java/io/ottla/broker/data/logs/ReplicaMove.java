@@ -5,9 +5,12 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.ReplicaSwap;
+import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.partition.LogCopy;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -15,24 +18,41 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The state of a replica's move to another data folder. Owned by the partition's shard. While a step of the copy runs,
- * a copying thread alone uses {@code copy}, {@code hasCutRecords}, {@code flushed} and {@code mustRestart}.
+ * a copying thread alone uses {@code copy}, {@code hasCutRecords}, {@code flushed}, {@code hasDiffered} and
+ * {@code mustRestart}.
  */
 final class ReplicaMove {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMove.class);
+
+    /** A restart loses at most the work of this time. */
+    private static final long CHECKPOINT_EVERY_MS = 5_000;
+    /** A move that has waited for so long lets its log be compacted, which may make the room that it needs. */
+    private static final long YIELD_AFTER_MS = 60_000;
+
+    static final int PIECE_BYTES = 1 << 20;
+    static final int LAST_PIECE_BYTES = 256 * 1024;
 
     private final LogDir from;
     private final FutureFolder future;
     private final Uuid topicId;
     private final ReplicaSwap swap;
     private final LogCopy copy;
-    private final LongConsumer throttle;
+    private final DiskJob job;
+
     private long truncations;
+    private int swaps;
+    private long admittedMs;
+    private long checkpointMs;
+    private boolean holdsCompaction;
+    /** True from the flush at the log's end until the copy is read back. */
+    private boolean isVerifying;
+
+    private boolean hasDiffered;
     /**
      * The offset up to which the log was compacted when the copy began. The copy is compacted up to there as well.
      * Empty if the log had never been compacted.
@@ -49,6 +69,7 @@ final class ReplicaMove {
     private long copiedTo;
     private long checkedFrom = -1;
     private long copiedBytes;
+    private long storedBytes;
     /** The copy is durable up to this offset, which is below {@code copiedTo} until a flush. */
     private long durableTo = Long.MIN_VALUE;
 
@@ -63,15 +84,17 @@ final class ReplicaMove {
 
     /**
      * @param from the data folder that the replica leaves
-     * @param throttle called with the size of each slice; blocks to keep the copy below the configured rate
+     * @param copy is empty, or from the last run
      */
-    ReplicaMove(LogDir from, FutureFolder future, Uuid topicId, ReplicaSwap swap, LogCopy copy, LongConsumer throttle) {
+    ReplicaMove(LogDir from, FutureFolder future, Uuid topicId, ReplicaSwap swap, LogCopy copy, DiskJob job) {
         this.from = from;
         this.future = future;
         this.topicId = topicId;
         this.swap = swap;
         this.copy = copy;
-        this.throttle = throttle;
+        this.job = job;
+        this.copiedTo = copy.endOffset();
+        this.copiedBytes = copy.sizeBytes();
     }
 
     LogDir from() {
@@ -96,6 +119,18 @@ final class ReplicaMove {
 
     LogCopy copy() {
         return copy;
+    }
+
+    DiskJob job() {
+        return job;
+    }
+
+    boolean holdsCompaction() {
+        return holdsCompaction;
+    }
+
+    boolean isVerifying() {
+        return isVerifying && !mustRestart;
     }
 
     OptionalLong cleanedOffset() {
@@ -124,12 +159,49 @@ final class ReplicaMove {
         return stage.compareAndSet(Stage.COPYING, Stage.SWAPPING);
     }
 
+    /** True if the copy has records that are of no more use. They go first, whether or not a new copy has room. */
+    boolean mustDrop(Partition partition, long steadyMs) {
+        PartitionLog log = partition.log();
+        if (!begun) {
+            begin(log);
+            checkpointMs = steadyMs;
+        }
+        mustRestart |= isOutdated(partition);
+        return mustRestart && copiedBytes > 0;
+    }
+
+    /** True if the target's budget allows a step now. The log is not compacted from then on. */
+    boolean mayStep(PartitionLog log, long steadyMs) {
+        long totalBytes = Math.max(log.sizeBytes(), copiedBytes);
+
+        int nextBytes = copiedTo < log.logEndOffset() ? PIECE_BYTES : LAST_PIECE_BYTES;
+        job.needs(Math.max(totalBytes, copiedBytes + nextBytes), totalBytes);
+        job.reached(copiedBytes);
+        if (job.pauseMs(steadyMs) > 0) {
+            return false;
+        }
+        if (!job.mayRun(steadyMs)) {
+            holdsCompaction &= steadyMs - admittedMs < YIELD_AFTER_MS;
+            return false;
+        }
+        admittedMs = steadyMs;
+        holdsCompaction = true;
+        log.compactor().cancel();
+        return true;
+    }
+
+    private void begin(PartitionLog log) {
+        begun = true;
+        truncations = log.truncations();
+        swaps = log.compactor().swaps();
+        mustRestart = copiedTo > 0 && !copy.isStartOf(log);
+    }
+
     /** Decides the next step from the current state of the log. */
     MovePlan.Next next(Partition partition) {
-        boolean truncated = begun && isOutdated(partition);
-        if (!begun || truncated) {
-            begun = true;
-            truncations = partition.log().truncations();
+        truncations = partition.log().truncations();
+        swaps = partition.log().compactor().swaps();
+        if (mustRestart || copiedBytes == 0) {
             cleanedOffset = partition.log().compactor().cleanedOffset();
         }
         return MovePlan.next(new MovePlan.Progress(
@@ -137,14 +209,15 @@ final class ReplicaMove {
                 durableTo,
                 partition.log().tier().localStartOffset(),
                 partition.log().logEndOffset(),
-                // mustRestart is still set if an earlier step could not copy anew, because the disk was full.
-                truncated || mustRestart,
+                mustRestart,
                 partition.log().isBusy()));
     }
 
-    /** True if the log was truncated since the last step was decided. */
+    /** True if the log was truncated since the last step was decided, or may have lost a tombstone that the copy lacks. */
     boolean isOutdated(Partition partition) {
-        return partition.log().truncations() != truncations;
+        LogCompactor compactor = partition.log().compactor();
+        return partition.log().truncations() != truncations
+                || (compactor.swaps() != swaps && compactor.marks().get().removedOffset() > copiedTo);
     }
 
     /** Makes the next step drop everything copied so far. */
@@ -152,20 +225,44 @@ final class ReplicaMove {
         mustRestart = true;
     }
 
-    /** True if the next step drops everything copied so far. This frees space on the disk. */
-    boolean isStale() {
-        return mustRestart;
+    /** True once in a while, for the step that is to store the progress. */
+    boolean beginsCheckpointAt(long steadyMs) {
+        boolean isDue = !mustRestart && copiedBytes != storedBytes && steadyMs - checkpointMs >= CHECKPOINT_EVERY_MS;
+        storedBytes = isDue ? copiedBytes : storedBytes;
+        return isDue;
+    }
+
+    /** The time counts from the end of the last checkpoint, which may be slow. */
+    void noteCheckpoint(long steadyMs) {
+        checkpointMs = steadyMs;
+    }
+
+    /** Reads back a piece of the copy. Runs on a copying thread. A target that changes records twice ends the move. */
+    void verifyInBackground() {
+        if (copy.verify(PIECE_BYTES)) {
+            return;
+        }
+        LOG.error(
+                "The copy of {} in {} differs from its log. {}. Check that disk",
+                partition(),
+                future.dir(),
+                hasDiffered ? "The log stays where it is" : "It begins anew");
+        if (hasDiffered) {
+            cancel();
+        }
+        hasDiffered = true;
+        mustRestart = true;
     }
 
     /**
-     * Copies a slice at the throttled rate, and flushes the copy once it has reached {@code logEnd}. Runs on a copying
+     * Copies a slice, and flushes the copy once it has reached {@code logEnd}. Runs on a copying
      * thread.
      *
      * @param logEnd the log end offset when the slice was read
      * @param past present if the records before the slice are in the bucket only
      */
     void copyInBackground(LogSlice slice, long fromOffset, long logEnd, Optional<LogPast> past, long nowMs) {
-        throttle.accept(slice.sizeInBytes());
+
         flushed = false;
         try {
             if (mustRestart) {
@@ -189,6 +286,7 @@ final class ReplicaMove {
             if (copy.endOffset() >= logEnd) {
                 copy.flush();
                 flushed = true;
+                verifyInBackground();
             }
         } catch (StorageFailure refused) {
             throw refused;
@@ -227,11 +325,13 @@ final class ReplicaMove {
     }
 
     /** Updates the progress after a copy. Called on the shard. */
-    void noteCopied() {
+    void noteCopied(long steadyMs) {
+        job.done(copy.sizeBytes() >= copiedBytes ? copy.sizeBytes() - copiedBytes : copy.sizeBytes(), steadyMs);
         copiedTo = copy.endOffset();
         copiedBytes = copy.sizeBytes();
         // While durableTo is below copiedTo, MovePlan goes on copying. The step that reaches the log's end flushes.
-        durableTo = flushed ? copiedTo : Math.min(durableTo, copiedTo - 1);
-        flushed = false;
+        isVerifying = flushed && !copy.isVerified();
+        durableTo = flushed && !isVerifying ? copiedTo : Math.min(durableTo, copiedTo - 1);
+        flushed = isVerifying;
     }
 }

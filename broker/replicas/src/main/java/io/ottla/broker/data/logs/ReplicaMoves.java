@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.Shard;
@@ -14,9 +15,12 @@ import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.dirs.PartitionFolder;
+import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.LogEnvironment;
+import io.ottla.storage.log.partition.CopyCheckpoint;
 import io.ottla.storage.log.partition.LogCopy;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -47,7 +51,7 @@ public final class ReplicaMoves {
     private final ClusterViews views;
     private final Partitions partitions;
     private final KeeperThread keeper;
-    private final CopyWork copiers;
+    private final DiskWork copiers;
     private final LogEnvironments environments;
     private final Map<Shard, ShardMoves> shards = new HashMap<>();
     private final Map<TopicPartition, ReplicaMove> running = new HashMap<>();
@@ -68,7 +72,7 @@ public final class ReplicaMoves {
             ClusterViews views,
             Partitions partitions,
             KeeperThread keeper,
-            CopyWork copiers,
+            DiskWork copiers,
             LogEnvironments environments) {
         this.logs = logs;
         this.dirs = logs.dirs();
@@ -88,10 +92,7 @@ public final class ReplicaMoves {
      */
     ShardMoves on(Shard shard) {
         ShardMoves moves = new ShardMoves(
-                partitions.tableOf(shard),
-                copiers.threads(),
-                () -> views.current().producers(),
-                new ShardMoves.Outcome() {
+                partitions.tableOf(shard), copiers, () -> views.current().producers(), new ShardMoves.Outcome() {
                     @Override
                     public void moved(ReplicaMove move) {
                         logs.urgent().execute(() -> {
@@ -244,17 +245,31 @@ public final class ReplicaMoves {
         String folderName = PartitionFolder.futureNameOf(name, id).orElseThrow();
         FutureFolder future = new FutureFolder(name, target, target.path().resolve(folderName));
         RecoveredLog empty = dirs.futures().create(future, topicId, settings.log(), view.producers(), keeper.nowMs());
+        begin(future, current, topicId, copyOf(empty));
+    }
+
+    private LogCopy copyOf(RecoveredLog files) {
         LogEnvironment environment = environments.ofCopy();
-        ReplicaMove move = new ReplicaMove(
-                current,
-                future,
-                topicId,
-                dirs.futures().swapOf(future, id),
-                new LogCopy(new PartitionLog(empty, settings.log(), environment), environment),
-                copiers.throttles().apply(view.moveBytesPerSecond()));
+        return new LogCopy(
+                new PartitionLog(
+                        files,
+                        views.current().settingsOf(files.partition().topic()).log(),
+                        environment),
+                environment);
+    }
+
+    private void begin(FutureFolder future, LogDir current, Uuid topicId, LogCopy copy) {
+        TopicPartition name = future.partition();
+        DiskJob job = partitions
+                .tableOf(name)
+                .environment()
+                .jobs()
+                .open(JobKind.MOVE, name, future.dir().path());
+        ReplicaMove move =
+                new ReplicaMove(current, future, topicId, dirs.futures().swapOf(future), copy, job);
         ReplicaMove before = running.put(name, move);
         Shard shard = partitions.ownerOf(name);
-        LOG.info("Moving {} to {}", name, target);
+        LOG.info("Moving {} to {}", name, future.dir());
         beginnings.add(() -> shard.sendEvenIfFull(turn -> {
             ShardMoves moves = shards.get(shard);
             if (before != null) {
@@ -327,19 +342,63 @@ public final class ReplicaMoves {
     }
 
     /**
-     * Drops the unfinished copies of the last run. Their moves begin again when the logs are open, even to a cordoned
-     * folder. Deleted topics are left out.
+     * Takes up the moves of the last run when the logs are open, even to a cordoned folder. A copy without a checkpoint is
+     * dropped at once, and begins again. Deleted topics are left out.
      */
     void resume(List<FutureFolder> unfinished) {
-        List<Order> orders = unfinished.stream()
-                .filter(this::isOfCluster)
-                .map(future -> new Order(future.partition(), future.dir().path().toString()))
-                .toList();
-        unfinished.forEach(this::drop);
+        List<FutureFolder> wanted =
+                unfinished.stream().filter(this::isOfCluster).toList();
+        Map<FutureFolder, CopyCheckpoint> kept = new HashMap<>();
+        wanted.forEach(future -> checkpointOf(future).ifPresent(checkpoint -> kept.put(future, checkpoint)));
+        unfinished.stream().filter(future -> !kept.containsKey(future)).forEach(this::drop);
         keeper.execute(() -> {
-            orders.forEach(this::takeAccepted);
+            for (FutureFolder future : wanted) {
+                if (kept.containsKey(future) && !goOn(future, kept.get(future))) {
+                    drop(future);
+                }
+                takeAccepted(new Order(future.partition(), future.dir().path().toString()));
+            }
             beginAll();
         });
+    }
+
+    private Optional<CopyCheckpoint> checkpointOf(FutureFolder future) {
+        try {
+            return CopyCheckpoint.read(dirs.disk(), future.folder());
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns false if the copy cannot be used. That of a tiered log depends on a state that is not in its batches. */
+    private boolean goOn(FutureFolder future, CopyCheckpoint checkpoint) {
+        TopicPartition name = future.partition();
+        ClusterView view = views.current();
+        TopicSettings settings = view.settingsOf(name.topic());
+        Optional<LogDir> current = dirs.dirOf(name).filter(dir -> dir != future.dir());
+        if (current.isEmpty()
+                || running.containsKey(name)
+                || settings.isTiered()
+                || !dirs.online().contains(future.dir())
+                || !isOfCluster(future)) {
+            return false;
+        }
+        LogCopy copy = null;
+        try {
+            copy = copyOf(dirs.futures()
+                    .reopen(future, checkpoint.endOffset(), settings.log(), view.producers(), keeper.nowMs()));
+            copy.resumeAt(checkpoint, keeper.nowMs());
+            begin(
+                    future,
+                    current.get(),
+                    view.image().topics().topic(name.topic()).id(),
+                    copy);
+            return true;
+        } catch (RuntimeException unusable) {
+            LOG.warn("Copying {} anew, since {} cannot be opened: {}", name, future.folder(), unusable.getMessage());
+            Optional.ofNullable(copy).ifPresent(LogCopy::abandon);
+            return false;
+        }
     }
 
     private boolean isOfCluster(FutureFolder future) {

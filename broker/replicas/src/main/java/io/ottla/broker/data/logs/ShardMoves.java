@@ -10,6 +10,7 @@ import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.partition.CopyCheckpoint;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
@@ -36,8 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ShardMoves {
     private static final Logger LOG = LoggerFactory.getLogger(ShardMoves.class);
-    private static final int PIECE_BYTES = 1 << 20;
-    private static final int LAST_PIECE_BYTES = 256 * 1024;
+
     private static final long PAUSE_MS = 100;
 
     private final PartitionTable table;
@@ -73,12 +73,13 @@ final class ShardMoves {
      * reappear.
      */
     boolean isMoving(Partition partition) {
-        return moves.containsKey(partition.name());
+        ReplicaMove move = moves.get(partition.name());
+        return move != null && move.holdsCompaction();
     }
 
     void begin(ReplicaMove move, ShardTurn turn) {
         moves.put(move.partition(), move);
-        partitionOf(move).ifPresent(partition -> partition.log().compactor().cancel());
+
         step(move, turn);
     }
 
@@ -152,10 +153,38 @@ final class ShardMoves {
     private boolean step(ReplicaMove move, Partition partition, ShardTurn turn) {
         if (partition.leadership().replicated() && partition.log().health().isDamaged()) {
             // The repair goes first. A copy that fails to read the log would take it offline, or its whole folder.
+            move.job().waitFor("the repair of its log");
             tryLater(move, turn);
             return true;
         }
-        switch (move.next(partition)) {
+        if (move.mustDrop(partition, turn.steadyMs())) {
+            long nowMs = turn.nowMs();
+            submit(move, () -> move.copy().restartAt(0, nowMs));
+        } else if (!move.mayStep(partition.log(), turn.steadyMs())) {
+            tryLater(move, turn);
+        } else if (move.beginsCheckpointAt(turn.steadyMs())) {
+            CopyCheckpoint checkpoint = move.copy().checkpointIn(partition.log());
+            copiers.submit(
+                    () -> move.copy().store(checkpoint),
+                    failure -> table.shard().sendEvenIfFull(next -> {
+                        move.noteCheckpoint(next.steadyMs());
+                        copied(move, failure, next);
+                    }));
+        } else if (move.isVerifying()) {
+            move.job().renew();
+            submit(move, move::verifyInBackground);
+        } else {
+            follow(move.next(partition), move, partition, turn);
+        }
+        return true;
+    }
+
+    private void submit(ReplicaMove move, Runnable work) {
+        copiers.submit(work, failure -> table.shard().sendEvenIfFull(next -> copied(move, failure, next)));
+    }
+
+    private void follow(MovePlan.Next next, ReplicaMove move, Partition partition, ShardTurn turn) {
+        switch (next) {
             case MovePlan.Next.Copy copy -> copy(move, partition, copy.fromOffset(), turn);
             case MovePlan.Next.CopyAnew copy -> {
                 move.copyAnew();
@@ -164,21 +193,22 @@ final class ShardMoves {
             case MovePlan.Next.Wait wait -> tryLater(move, turn);
             case MovePlan.Next.Finish finish -> finish(move, partition, finish.fromOffset(), turn);
         }
-        return true;
     }
 
     private void tryLater(ReplicaMove move, ShardTurn turn) {
-        turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> table.shard().sendEvenIfFull(next -> step(move, next)));
+        long pauseMs = move.job().pauseMs(turn.steadyMs());
+        turn.timers()
+                .at(
+                        turn.nowMs() + (pauseMs > 0 ? Math.min(pauseMs, PAUSE_MS) : PAUSE_MS),
+                        nowMs -> table.shard().sendEvenIfFull(next -> step(move, next)));
     }
 
     private void copy(ReplicaMove move, Partition partition, long fromOffset, ShardTurn turn) {
-        if (!move.isStale() && !move.copy().hasRoomFor(PIECE_BYTES, turn.nowMs())) {
-            tryLater(move, turn);
-            return;
-        }
+        // A piece takes at most about a second of the throttle.
+        int pieceBytes = (int) Math.clamp(move.job().bytesPerSecond(), 1, ReplicaMove.PIECE_BYTES);
         long end = partition.log().logEndOffset();
         if (partition.leadership().replicated() && fromOffset < end && move.beginsCheckAt(fromOffset)) {
-            table.coldReads().scrub(partition, fromOffset, PIECE_BYTES, (read, next) -> step(move, next));
+            table.coldReads().scrub(partition, fromOffset, pieceBytes, (read, next) -> step(move, next));
             return;
         }
         LogTier tier = partition.log().tier();
@@ -186,15 +216,13 @@ final class ShardMoves {
         LogSlice slice;
         try {
             past = fromOffset == tier.localStartOffset() ? tier.past() : Optional.empty();
-            slice = read(partition, fromOffset, PIECE_BYTES, end);
+            slice = read(partition, fromOffset, pieceBytes, end);
         } catch (Shortage passing) {
             tryLater(move, turn);
             return;
         }
         long nowMs = turn.nowMs();
-        copiers.submit(
-                () -> move.copyInBackground(slice, fromOffset, end, past, nowMs),
-                failure -> table.shard().sendEvenIfFull(next -> copied(move, failure, next)));
+        submit(move, () -> move.copyInBackground(slice, fromOffset, end, past, nowMs));
     }
 
     private static LogSlice read(Partition partition, long fromOffset, int maxBytes, long end) {
@@ -207,7 +235,7 @@ final class ShardMoves {
 
     private void copied(ReplicaMove move, Optional<Throwable> failure, ShardTurn turn) {
         if (failure.isPresent() && failure.get() instanceof Shortage) {
-            move.noteCopied();
+            move.noteCopied(turn.steadyMs());
             tryLater(move, turn);
             return;
         }
@@ -223,7 +251,7 @@ final class ShardMoves {
             }
             return;
         }
-        move.noteCopied();
+        move.noteCopied(turn.steadyMs());
         step(move, turn);
     }
 
@@ -246,19 +274,16 @@ final class ShardMoves {
             table.writes().writeNow(partition, turn);
         }
         long end = partition.log().logEndOffset();
-        if (!move.copy().hasRoomFor(LAST_PIECE_BYTES, turn.nowMs())) {
-            tryLater(move, turn);
-            return;
-        }
+
         if (fromOffset < end) {
             try {
-                LogSlice slice = read(partition, fromOffset, LAST_PIECE_BYTES, end);
+                LogSlice slice = read(partition, fromOffset, ReplicaMove.LAST_PIECE_BYTES, end);
                 runOnCopy(() -> move.copy(slice, fromOffset, end, turn.nowMs()));
             } catch (Shortage passing) {
                 tryLater(move, turn);
                 return;
             } finally {
-                move.noteCopied();
+                move.noteCopied(turn.steadyMs());
             }
         }
         if (move.copiedTo() < end || partition.log().hasStaged()) {
@@ -293,6 +318,7 @@ final class ShardMoves {
         moves.remove(move.partition(), move);
         LOG.info("Moved {} to {}", move.partition(), move.future().dir());
         table.touch(partition, turn);
+        move.job().close();
         outcome.moved(move);
     }
 
@@ -336,6 +362,7 @@ final class ShardMoves {
     private void drop(ReplicaMove move) {
         move.copy().abandon();
         moves.remove(move.partition(), move);
+        move.job().close();
         outcome.dropped(move);
     }
 

@@ -127,8 +127,8 @@ public record ClusterView(
     }
 
     /**
-     * {@code replica.alter.log.dirs.io.max.bytes.per.second}: the limit for each replica that moves between data
-     * folders.
+     * {@code replica.alter.log.dirs.io.max.bytes.per.second}: the limit for all moves between data folders
+     * together.
      */
     public double moveBytesPerSecond() {
         String given = configs(image).given().get("replica.alter.log.dirs.io.max.bytes.per.second");

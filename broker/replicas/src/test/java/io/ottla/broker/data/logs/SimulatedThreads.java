@@ -108,12 +108,12 @@ final class SimulatedThreads implements DiskThreads {
 
     @Override
     public CleanerWork cleaners() {
-        return new CleanerWork(queuedIn(flushes), threads -> {}, bytesPerSecond -> bytes -> {});
+        return new CleanerWork(queuedIn(flushes), threads -> {}, (job, bytes, isCancelled) -> {});
     }
 
     @Override
-    public CopyWork copiers() {
-        return new CopyWork(queuedIn(copies), bytesPerSecond -> bytes -> {});
+    public DiskWork copiers() {
+        return queuedIn(copies);
     }
 
     private static DiskWork queuedIn(Deque<Runnable> queue) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.status;
 
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.storage.TopicPartition;
 import java.util.List;
@@ -106,6 +107,22 @@ public record ClusterState(
             List<Sign> signs) {
         public boolean isRunning() {
             return presence == Presence.RUNNING;
+        }
+
+        public List<Work> work() {
+            return signs.stream().flatMap(sign -> Work.in(sign).stream()).toList();
+        }
+
+        /** This broker with further work. */
+        public Broker with(List<Work> more) {
+            return new Broker(
+                    id,
+                    address,
+                    presence,
+                    silence,
+                    folders,
+                    Stream.concat(signs.stream(), more.stream().map(Work::toSign))
+                            .toList());
         }
 
         public boolean shows(Sign.Type type) {

@@ -29,6 +29,14 @@ public final class Words {
         return count == 1 ? first.toString() : String.format(Locale.ROOT, "%s and %,d more", first, count - 1);
     }
 
+    /** A number of bytes, such as "35 MiB". */
+    public static String size(long bytes) {
+        if (bytes >= 10L << 30) {
+            return (bytes >> 30) + " GiB";
+        }
+        return bytes >= 10 << 20 ? (bytes >> 20) + " MiB" : Math.ceilDiv(bytes, 1 << 10) + " KiB";
+    }
+
     /** Rounds down to the largest unit of which there are two. */
     public static String span(long ms) {
         Duration span = Duration.ofMillis(ms);

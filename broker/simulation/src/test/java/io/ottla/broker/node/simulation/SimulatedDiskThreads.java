@@ -1,7 +1,6 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.data.cleaner.CleanerWork;
-import io.ottla.broker.data.logs.CopyWork;
 import io.ottla.broker.data.logs.KeeperThread;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.DiskWork;
@@ -92,12 +91,12 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
 
     @Override
     public CleanerWork cleaners() {
-        return new CleanerWork(this::submit, threads -> {}, bytesPerSecond -> bytes -> {});
+        return new CleanerWork(this::submit, threads -> {}, (job, bytes, isCancelled) -> {});
     }
 
     @Override
-    public CopyWork copiers() {
-        return new CopyWork(this::submit, bytesPerSecond -> bytes -> {});
+    public DiskWork copiers() {
+        return this::submit;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.rule.StopCheck;
+import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.storage.json.JsonObject;
 import java.util.Locale;
 
@@ -71,7 +72,19 @@ public record StatusJson(CommandLines commands) {
                 .put("id", broker.id())
                 .put("address", broker.address())
                 .put("state", id(broker.presence()))
-                .put("folders", broker.folders(), folder -> folder(broker, folder));
+                .put("folders", broker.folders(), folder -> folder(broker, folder))
+                .put("work", broker.work(), StatusJson::work);
+    }
+
+    private static JsonObject work(Work work) {
+        return new JsonObject()
+                .put("kind", work.kind())
+                .put("topic", work.partition().topic())
+                .put("partition", work.partition().partition())
+                .put("logs", work.logs())
+                .put("doneBytes", work.doneBytes())
+                .put("totalBytes", work.totalBytes())
+                .put("waitsFor", work.runs() ? null : work.waitsFor());
     }
 
     private static JsonObject folder(Broker broker, Folder folder) {

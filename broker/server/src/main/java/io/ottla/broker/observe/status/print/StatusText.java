@@ -31,6 +31,7 @@ public record StatusText(CommandLines commands) {
                 + (more > 0 ? " (and " + some(more, "more problem") + ")" : ""));
         lines.add("");
         lines.addAll(overview(status.state()));
+        lines.addAll(WorkLines.of(status.state()));
         return withDetails(lines, status.findings(), status.state().gaps());
     }
 

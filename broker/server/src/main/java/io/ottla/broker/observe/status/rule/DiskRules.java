@@ -10,6 +10,7 @@ import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.storage.log.SpaceReserve;
 import java.time.Duration;
 import java.util.Comparator;
@@ -101,18 +102,33 @@ record DiskRules(Broker broker) {
     }
 
     /** Deleting records helps little where other files take most of the space. */
-    private static Finding needsRoom(Finding finding, Folder folder, String effect) {
-        if (folder.logBytes() >= 0 && 2 * folder.logBytes() < folder.totalBytes() - folder.usableBytes()) {
+    private Finding needsRoom(Finding finding, Folder folder, String effect) {
+        long otherBytes = folder.totalBytes() - folder.usableBytes() - folder.logBytes();
+        if (folder.logBytes() >= 0 && folder.logBytes() < otherBytes) {
+            long copyBytes = Math.min(
+                    otherBytes,
+                    broker.work().stream().mapToLong(Work::bytesBesideLogs).sum());
+            if (folder.logBytes() + copyBytes >= otherBytes - copyBytes) {
+                return finding.because("Topics fill the volume, with up to " + Words.size(copyBytes)
+                                + " of files that the broker keeps while it copies or compacts them." + effect)
+                        .remedy("Those files go when the work ends. " + MAKE_ROOM);
+            }
             long percent = (long) (100.0 * folder.logBytes() / folder.totalBytes());
             return finding.because("Other files fill the volume: the logs of this folder take " + percent + " % of it."
                             + effect)
                     .remedy("Remove other files from the volume, or enlarge it. Leave the folder's own files alone."
-                            + " Those of a topic that was just deleted go after a minute.");
+                            + " Those of a topic that was just deleted go after a minute." + salvage());
         }
         String largest = folder.largestTopic().isEmpty() ? "" : " The largest topic is " + folder.largestTopic() + ".";
         return finding.because((folder.logBytes() < 0 ? "Topics or other files" : "Topics") + " fill the volume."
                         + largest + effect)
                 .remedy(MAKE_ROOM);
+    }
+
+    private String salvage() {
+        return broker.shows(Sign.Type.RECORDS_CUT_OFF) || broker.shows(Sign.Type.RECORDS_REVERSED)
+                ? " Records that were cut off count as other files too; 'ottla salvage' lists them."
+                : "";
     }
 
     /** A sentence about the replicas with this sign; empty if there are none. */

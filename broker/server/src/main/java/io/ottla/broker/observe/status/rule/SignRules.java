@@ -25,7 +25,7 @@ record SignRules(int brokerId, Sign sign) {
                 .toList();
     }
 
-    /** Returns null for a sign that {@link NodeRules}, {@link DiskRules} or {@link MirrorRules} judges. */
+    /** Returns null for work, and for a sign that {@link NodeRules}, {@link DiskRules} or {@link MirrorRules} judges. */
     private Finding finding() {
         return switch (sign.type()) {
             case DISK_HANGS,
@@ -35,9 +35,11 @@ record SignRules(int brokerId, Sign sign) {
                     DISK_FILLS,
                     REPLICA_FULL,
                     REPLICA_SLOW,
-                    MIRROR_LAG -> null;
+                    MIRROR_LAG,
+                    WORK -> null;
             case REPLICA_OFFLINE -> offline();
             case REPLICA_DAMAGED -> damaged();
+            case LONE_LOG_DAMAGED -> damagedAlone();
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();
             case RECORDS_CUT_OFF -> cutOff();
@@ -107,6 +109,14 @@ record SignRules(int brokerId, Sign sign) {
                 .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
                 .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy."
                         + " If the topic has too few replicas for that, lower that setting until the repair is done.");
+    }
+
+    private Finding damagedAlone() {
+        return of(
+                        Kind.REPLICA_DAMAGED,
+                        some(sign.amount(), "damaged log") + " on " + broker() + ", without another replica")
+                .because(named() + "The records from offset " + sign.detail() + " cannot be read.")
+                .remedy("Check the disk. Restore the topic from a backup, or let consumers seek past those records.");
     }
 
     private Finding stale() {

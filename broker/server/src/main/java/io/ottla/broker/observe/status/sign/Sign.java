@@ -88,7 +88,11 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         /** Counts the topics that a restore from a backup has yet to finish. */
         RESTORE_UNFINISHED,
         /** A key holds up a share group. The detail is the offset of its first unfinished record, a blank, and the key. */
-        KEY_HOLDS_UP
+        KEY_HOLDS_UP,
+        /** No fault, but {@link Work} in the background. */
+        WORK,
+        /** A log on a single node is damaged. The detail has the offsets of the first damage. */
+        LONE_LOG_DAMAGED
     }
 
     public Sign(Type type, Optional<TopicPartition> partition, long amount, String detail) {
@@ -110,12 +114,13 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
     public static List<Sign> shown(List<Sign> all, Viewer viewer) {
         List<Sign> shown = new ArrayList<>();
         Map<Type, Sign> ofPartitions = new EnumMap<>(Type.class);
+        List<Work> work = new ArrayList<>();
         Map<String, Boolean> isSeen = new HashMap<>();
         for (Sign sign : all) {
             if (sign.partition.isPresent()) {
                 if (isSeen.computeIfAbsent(sign.partition.get().topic(), viewer.seesTopic()::test)
                         && sign.group.map(viewer.seesGroup()::test).orElse(true)) {
-                    ofPartitions.merge(sign.type, sign, Sign::plus);
+                    Work.in(sign).ifPresentOrElse(work::add, () -> ofPartitions.merge(sign.type, sign, Sign::plus));
                 }
             } else if (viewer.seesCluster()) {
                 shown.add(sign);
@@ -129,6 +134,7 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
                     && !viewer.readsTopic().test(sign.partition.orElseThrow().topic());
             shown.add(hidesKey ? sign.withoutKey() : sign);
         }
+        Work.bounded(work).forEach(row -> shown.add(row.toSign()));
         return shown;
     }
 

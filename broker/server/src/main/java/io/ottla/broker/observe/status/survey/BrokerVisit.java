@@ -19,6 +19,7 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Transactions;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,7 @@ final class BrokerVisit {
     private final Set<String> storedTopics = new TreeSet<>();
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<Commits> groups = new ArrayList<>();
+    private final Map<TopicPartition, Long> logSizes = new HashMap<>();
     private PeerAddress reachedAt;
     private boolean hasAnswered;
     private List<Sign> signs = List.of();
@@ -130,7 +133,7 @@ final class BrokerVisit {
             return false;
         }
         for (DescribeLogDirsResult folder : reply.orThrow(Reply::reason)) {
-            folder.topics().forEach(topic -> storedTopics.add(topic.name()));
+            folder.topics().forEach(this::noteStored);
             String largest = folder.topics().stream()
                     .max(Comparator.comparingLong(BrokerVisit::sizeOf))
                     .map(DescribeLogDirsTopic::name)
@@ -142,6 +145,14 @@ final class BrokerVisit {
                     folder.logDir(), isOnline, folder.totalBytes(), folder.usableBytes(), largest, logBytes));
         }
         return true;
+    }
+
+    private void noteStored(DescribeLogDirsTopic topic) {
+        storedTopics.add(topic.name());
+        topic.partitions().stream()
+                .filter(log -> !log.isFutureKey())
+                .forEach(log ->
+                        logSizes.put(new TopicPartition(topic.name(), log.partitionIndex()), log.partitionSize()));
     }
 
     private static long sizeOf(DescribeLogDirsTopic topic) {
@@ -229,6 +240,10 @@ final class BrokerVisit {
     /** The topics in its data folders, also those that the user may not describe. */
     Set<String> storedTopics() {
         return storedTopics;
+    }
+
+    Map<TopicPartition, Long> logSizes() {
+        return logSizes;
     }
 
     List<Transaction> transactions() {

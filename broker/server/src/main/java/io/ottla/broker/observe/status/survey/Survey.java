@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** One look at a cluster. See the description of the package for its steps. */
 public final class Survey {
@@ -280,7 +281,12 @@ public final class Survey {
     /** Before Kafka 4.0, only their replicas tell of brokers that are down. */
     private static List<Broker> brokers(List<BrokerVisit> visits, List<Topic> topics) {
         Map<Integer, Broker> brokers = new TreeMap<>();
-        visits.forEach(visit -> brokers.put(visit.member().id(), visit.broker()));
+        CatchUps catchUps = new CatchUps(
+                topics,
+                visits.stream().collect(Collectors.toMap(visit -> visit.member().id(), BrokerVisit::logSizes)));
+        visits.stream()
+                .map(BrokerVisit::broker)
+                .forEach(broker -> brokers.put(broker.id(), broker.with(catchUps.of(broker))));
         topics.stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())

@@ -1,0 +1,59 @@
+package io.ottla.broker.data.cleaner;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.OffsetRange;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The damaged logs of a node that no other can join, and that therefore has no repairs to tell of them. */
+public final class LoneDamage {
+    private static final long LOOK_EVERY_MS = 10_000;
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final Map<TopicPartition, OffsetRange> damage = new ConcurrentHashMap<>();
+
+    /** The first damage of each log. Any thread may ask. */
+    public Map<TopicPartition, OffsetRange> byLog() {
+        return new TreeMap<>(damage);
+    }
+
+    /** Notes the present and the later damage of a shard's logs. Called on that shard. */
+    public void watch(PartitionTable table, ShardTurn turn) {
+        table.allUnsorted().forEach(partition -> look(table, partition.name(), turn));
+        table.failures().onDamage((partition, later) -> {
+            if (!damage.containsKey(partition.name())) {
+                look(table, partition.name(), later);
+            }
+        });
+    }
+
+    /** Damage ends with its records, or when the disk reads them after all. */
+    private void look(PartitionTable table, TopicPartition name, ShardTurn turn) {
+        Partition partition = table.online(name);
+        if (partition == null || !partition.log().health().isDamaged()) {
+            damage.remove(name);
+            return;
+        }
+        damage.put(name, partition.log().health().damage().getFirst());
+        turn.timers().at(turn.nowMs() + LOOK_EVERY_MS, nowMs -> retry(table, name, turn));
+    }
+
+    private void retry(PartitionTable table, TopicPartition name, ShardTurn turn) {
+        Partition partition = table.online(name);
+        if (partition == null || !partition.log().health().hasOnlyReadErrors()) {
+            look(table, name, turn);
+            return;
+        }
+        table.coldReads().retry(partition, PIECE_BYTES, (isReadable, later) -> {
+            if (isReadable) {
+                retry(table, name, later);
+            } else {
+                look(table, name, later);
+            }
+        });
+    }
+}

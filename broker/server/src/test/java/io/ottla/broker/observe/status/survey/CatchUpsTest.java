@@ -1,0 +1,27 @@
+package io.ottla.broker.observe.status.survey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.rule.Facts;
+import io.ottla.broker.observe.status.sign.Work;
+import io.ottla.storage.TopicPartition;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The progress of a replica that is out of sync comes from the sizes of the logs. */
+class CatchUpsTest {
+    @Test
+    void onlyAReplicaOutOfSyncCatchesUp() {
+        ClusterState state =
+                new Facts().topic("t", List.of(1, 2, 3), List.of(1, 2), 2).state();
+        TopicPartition name = new TopicPartition("t", 0);
+        CatchUps catchUps = new CatchUps(
+                state.topics(), Map.of(1, Map.of(name, 900L), 2, Map.of(name, 800L), 3, Map.of(name, 300L)));
+
+        assertThat(state.brokers())
+                .map(catchUps::of)
+                .containsExactly(List.of(), List.of(), List.of(new Work(Work.CATCH_UP, name, 1, 300, 900, "")));
+    }
+}
