@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.OffsetRange;
@@ -217,10 +218,12 @@ final class CommittedRecords {
         if (reach == end()) {
             return;
         }
-        Map<SimulatedHost, Set<Long>> logs = new LinkedHashMap<>();
-        files.replicas().forEach(host -> logs.put(host, copies.on(host)));
+        // The bytes would not do, since compaction rewrites a tombstone.
+        Map<SimulatedHost, Set<OffsetAndEpoch>> logs = new LinkedHashMap<>();
+        files.replicas().forEach(host -> logs.put(host, copies.placesOn(host)));
         Function<RecordBatch, List<SimulatedHost>> holders = batch -> logs.keySet().stream()
-                .filter(host -> logs.get(host).contains(batch.baseOffset()) && !accepted.isAtRisk(host, batch))
+                .filter(host ->
+                        logs.get(host).contains(AcceptedLosses.placeOf(batch)) && !accepted.isAtRisk(host, batch))
                 .toList();
         copies.lose(
                 history.line().all().tailMap(reach).keySet().stream()
