@@ -4,6 +4,7 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Of flushed batches, the scan normally reads only the headers. It also checks the CRC of control batches, of
  *       batches whose offsets are out of order, and of those that a visitor doubts. It skips damaged bytes, and {@link #damage} describes the damage.
  *   <li>Batches that may be unflushed are checked whole. The scan ends at the first one that is incomplete, damaged or
- *       out of order, unless all writes were kept.
+ *       out of order, unless all writes were kept, or the damage is known.
  * </ul>
  *
  * <pre>{@code
@@ -47,6 +48,7 @@ final class BatchScan {
     private LogFile file;
     private long sizeBytes;
     private Bounds bounds;
+    private LongUnaryOperator knownDamageEnd = offset -> 0;
     private long blockStart;
     private long position;
     private long next;
@@ -105,6 +107,11 @@ final class BatchScan {
         knownOffset = lastOffset;
     }
 
+    /** Lets the scan go on after {@linkplain BatchVisitor#knownDamageEnd known damage}, which is no sign of a lost write. */
+    void passKnownDamage(LongUnaryOperator endAt) {
+        knownDamageEnd = endAt;
+    }
+
     /** Moves to the next good batch; returns false when there is none. */
     boolean advance() throws IOException {
         damage = null;
@@ -134,10 +141,11 @@ final class BatchScan {
 
     /** Skips damaged bytes. Returns false if no kept batch follows; the scan then ends. */
     private boolean passOver() throws IOException {
-        if (nextOffset >= bounds.keptOffset()) {
+        long keptOffset = Math.max(bounds.keptOffset(), knownDamageEnd.applyAsLong(nextOffset));
+        if (nextOffset >= keptOffset) {
             return false;
         }
-        long offsetMax = Math.min(bounds.keptOffset(), bounds.firstOffset() + Integer.MAX_VALUE);
+        long offsetMax = Math.min(keptOffset, bounds.firstOffset() + Integer.MAX_VALUE);
         long good = new NextGoodBatch(file, sizeBytes, nextOffset, offsetMax).after(position);
         position = Math.max(position, good);
         return good >= 0;
@@ -260,6 +268,7 @@ final class BatchScan {
     private boolean isFollowedByGoodBatch() throws IOException {
         BatchScan ahead = new BatchScan(ByteBuffer.allocate(HEADERS_BYTES));
         ahead.start(file, sizeBytes, bounds);
+        ahead.passKnownDamage(knownDamageEnd);
         ahead.next = next;
         ahead.nextOffset = nextOffset;
         return ahead.advance();

@@ -27,6 +27,11 @@ public interface BatchVisitor {
     /** Called when a recovery skips damaged batches, which end before {@code toOffset}. */
     default void passDamage(long fromOffset, long toOffset) {}
 
+    /** The end of the damage at this offset, if an earlier run has found any; otherwise 0. A recovery goes on after it. */
+    default long knownDamageEnd(long offset) {
+        return 0;
+    }
+
     /**
      * Returns a reason to take a batch for damaged if it is the segment's last good one. The CRC covers neither its
      * offset nor its leader epoch. Only a recovery asks, and then ends the segment before the batch.

@@ -27,6 +27,7 @@ final class SegmentRecovery {
         List<AbortedTransaction> formerlyAborted = indexes.rewind();
         BatchScan scan = new BatchScan(block);
         scan.start(log, segment.sizeBytes(), bounds);
+        scan.passKnownDamage(visitor::knownDamageEnd);
         int goodBytes = 0;
         long nextOffset = bounds.firstOffset();
         while (scan.advance()) {

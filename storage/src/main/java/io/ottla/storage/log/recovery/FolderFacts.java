@@ -144,6 +144,15 @@ record FolderFacts(
         return expected.keptAllWrites() && segment.sizeBytes() == list.sizes().getOrDefault(segment.baseOffset(), -1);
     }
 
+    /** The end of the damage that an earlier run has found at this offset; 0 if there is none. */
+    long knownDamageEnd(long offset) {
+        return expected.condition().damage().stream()
+                .filter(range -> range.contains(offset))
+                .mapToLong(OffsetRange::toOffset)
+                .findFirst()
+                .orElse(0);
+    }
+
     /** True if the list or index files tell of more records before the next segment. */
     boolean tellsOfMore(LogSegment segment, long nextBaseOffset) {
         long from = segment.baseOffset();

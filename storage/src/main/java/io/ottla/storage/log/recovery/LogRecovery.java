@@ -49,7 +49,7 @@ import org.slf4j.Logger;
  *   <li>A transaction marker before the recovery point ends its transaction even if the marker is damaged. The
  *       transaction then counts as committed, unless the transaction index lists it as aborted.
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
- *       keeps the later batches, since the other replicas may be damaged there.
+ *       keeps the later batches, since the other replicas may be damaged there. So does one that knew of the damage.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -290,6 +290,11 @@ public final class LogRecovery {
         }
 
         @Override
+        public long knownDamageEnd(long offset) {
+            return folder.knownDamageEnd(offset);
+        }
+
+        @Override
         public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
             return folder.doubtLast(batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
         }
@@ -326,7 +331,11 @@ public final class LogRecovery {
      */
     private void settleEndOf(int index, SegmentEnd end, boolean flushed) throws IOException {
         LogSegment segment = segments.get(index);
-        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset() && !folder.keptAllOf(segment);
+        boolean isKnown = index < segments.count() - 1
+                && folder.knownDamageEnd(end.nextOffset())
+                        >= segments.get(index + 1).baseOffset();
+        boolean isEndOfLog =
+                !flushed && !isKnown && end.nextOffset() >= request.flushedEndOffset() && !folder.keptAllOf(segment);
         if (isEndOfLog) {
             takeOutFrom(index + 1);
         }
