@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
@@ -16,6 +17,7 @@ import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,21 @@ class SegmentListTest {
         lose(0, bed);
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+    }
+
+    @Test
+    void aListThatAStartHasReplacedSurvivesTheNextPowerFailure() throws IOException {
+        for (int seed = 0; seed < 5; seed++) {
+            LogTestBed bed = withFourSegments(seed);
+            bed.disk = bed.simulatedDisk().afterKill();
+            AtomicFile.replace(bed.disk, bed.folder.resolve(OwnFiles.LIST), ByteBuffer.allocate(0));
+            assertThat(damageOf(bed)).isEmpty();
+
+            bed.disk = bed.simulatedDisk().afterPowerLoss();
+            lose(1, bed);
+
+            assertThat(damageOf(bed)).as("seed %d", seed).containsExactly(new OffsetRange(1, 2));
+        }
     }
 
     @Test

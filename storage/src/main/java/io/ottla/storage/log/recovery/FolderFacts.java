@@ -90,6 +90,19 @@ record FolderFacts(
         return fitsMark && list.isUpToDate(segments);
     }
 
+    /**
+     * Replaces a list that a power failure has taken from a compacted log, whose gaps show no loss. The open log would
+     * write it without an fsync, and one power failure often follows another.
+     */
+    void replaceLostList(Disk disk, Segments segments) throws IOException {
+        boolean isNeeded = hasOtherReplicas
+                && segments.count() > 1
+                && request.config().cleanup().compacts();
+        if (isNeeded && list.isEmpty() && !request.cleanShutdown()) {
+            list.storeAnew(segments, disk, request.folder());
+        }
+    }
+
     /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
     long logStartOffset(long firstOffset) {
         return request.isTiered() ? Math.clamp(markedStartOffset, request.logStartOffset(), firstOffset) : firstOffset;

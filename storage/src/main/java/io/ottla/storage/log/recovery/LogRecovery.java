@@ -136,6 +136,7 @@ public final class LogRecovery {
             Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
             health.doubt(UnexplainedGaps.in(folder, segments, health));
             request.droppedPages().writeAgain(disk, request, segments, logEndOffset);
+            folder.replaceLostList(disk, segments);
             for (JournalMark mark : folder.unappliedMarks()) {
                 mark.remove(disk);
             }
@@ -230,8 +231,8 @@ public final class LogRecovery {
             segment.emptyIndexes();
         }
         SegmentEnd end = segment.recover(
-                flushedOffset(flushed, last),
-                folder.expected().keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),
+                request.flushedOffset(flushed, last),
+                folder.expected().keptAllWrites() ? Long.MAX_VALUE : request.flushedOffset(flushed, last),
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
@@ -306,16 +307,6 @@ public final class LogRecovery {
             block = ByteBuffer.allocate(Math.min(BLOCK_BYTES, segment.sizeBytes()));
         }
         return block;
-    }
-
-    /**
-     * Returns the offset before which all batches of a segment were flushed: the recovery point, or the highest number
-     * if the whole segment was flushed. After a clean stop, a recovery point of 0 means that the checkpoint file lacks
-     * the log. The whole segment was flushed then.
-     */
-    private long flushedOffset(boolean flushed, boolean last) {
-        boolean unknown = request.recoveryPoint() == 0 && request.cleanShutdown();
-        return flushed && (unknown || !last) ? Long.MAX_VALUE : request.recoveryPoint();
     }
 
     /** Index of the first segment that may hold unflushed records. */

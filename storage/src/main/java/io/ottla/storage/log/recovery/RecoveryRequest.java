@@ -54,6 +54,16 @@ public record RecoveryRequest(
         return recoveryPoint() > logStartOffset() ? recoveryPoint() : 0;
     }
 
+    /**
+     * Returns the offset before which all batches of a segment were flushed: the recovery point, or the highest number
+     * if the whole segment was flushed. After a clean stop, a recovery point of 0 means that the checkpoint file lacks
+     * the log. The whole segment was flushed then.
+     */
+    long flushedOffset(boolean flushed, boolean last) {
+        boolean unknown = recoveryPoint() == 0 && cleanShutdown();
+        return flushed && (unknown || !last) ? Long.MAX_VALUE : recoveryPoint();
+    }
+
     /** True if a record at {@code offset} is known to have been flushed before the broker stopped. */
     boolean wasFlushed(long offset) {
         return cleanShutdown || offset < flushedEndOffset();

@@ -98,6 +98,12 @@ public record SegmentList(NavigableMap<Long, Integer> sizes, NavigableMap<Long, 
         health.doubtedGaps().forEach(gap -> sizes.remove(gap.toOffset()));
     }
 
+    /** Fills an empty list, and forces it to disk. */
+    public void storeAnew(Segments segments, Disk disk, Path folder) throws IOException {
+        of(segments).lines().forEach(this::apply);
+        store(disk, folder);
+    }
+
     private void keepOnlyLost(List<String> names) {
         abortedChecksums.clear();
         sizes.values().removeIf(sizeBytes -> sizeBytes != LOST_BYTES);
