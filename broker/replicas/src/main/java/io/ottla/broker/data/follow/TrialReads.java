@@ -1,6 +1,7 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.follow.lane.LeaderCalls;
+import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.Outcome;
@@ -42,8 +43,18 @@ public record TrialReads(
      * passes over the records that it lacks.
      *
      * @param firstOffset {@link Long#MAX_VALUE} if the replica has no batch from the asked offset on
+     * @param appliedOffset below it, the replica may lack a tombstone or a marker because that has done its work
      */
-    public record Delivered(long firstOffset, long endOffset, long highWatermark) {}
+    public record Delivered(long firstOffset, long endOffset, long highWatermark, long appliedOffset) {
+        Delivered(long firstOffset, long endOffset, long highWatermark) {
+            this(firstOffset, endOffset, highWatermark, 0);
+        }
+
+        private Delivered with(CompactionNews news) {
+            long offset = Math.min(news.marks().removedOffset(), news.marks().cleanedOffset());
+            return new Delivered(firstOffset, endOffset, highWatermark, Math.min(offset, highWatermark));
+        }
+    }
 
     /**
      * Fetches once. Called on the partition's shard.
@@ -86,7 +97,9 @@ public record TrialReads(
             return Optional.empty();
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
-        return Receipts.in(data).or(() -> check(records, offset, leaderEpoch, data.highWatermark()));
+        return Receipts.in(data)
+                .or(() -> check(records, offset, leaderEpoch, data.highWatermark()))
+                .map(sound -> CompactionNews.in(data).map(sound::with).orElse(sound));
     }
 
     static Optional<Delivered> check(ByteBuffer records, long offset, int leaderEpoch, long highWatermark) {

@@ -139,11 +139,21 @@ final class DamageSurvey {
                 }
                 if (answer.isPresent()) {
                     failingSinceMs.remove(question.replicaId());
-                    narrow(offset, answer.get().firstOffset(), openFromOffset, beganMs);
+                    narrow(offset, firstOffsetIn(answer.get(), offset), openFromOffset, beganMs);
                 } else {
                     failed(question, beganMs);
                 }
             });
+        }
+
+        /**
+         * A removed tombstone counts as a record unless this log has applied it too. Otherwise, its key would return. The
+         * replica that has compacted furthest waits for no other.
+         */
+        private long firstOffsetIn(TrialReads.Delivered answer, long askedOffset) {
+            long cleanedOffset = partition.log().compactor().marks().get().cleanedOffset();
+            long appliedOffset = Math.min(answer.appliedOffset(), lackedFromOffset);
+            return Math.max(askedOffset, cleanedOffset) < appliedOffset ? appliedOffset - 1 : answer.firstOffset();
         }
 
         private void narrow(long askedOffset, long foundOffset, long openFromOffset, long beganMs) {
