@@ -210,13 +210,19 @@ final class ProducerState {
      * has left out.
      */
     OptionalLong forgottenBefore(ProducerAppend.Records records) {
-        if (!isRestored || batches == WINDOW || records.producerEpoch() != epoch) {
-            return OptionalLong.empty();
-        }
+        return isRestored && batches < WINDOW ? startIfAfter(records, 0) : OptionalLong.empty();
+    }
+
+    /** Like {@link #forgottenBefore}, if any batch but the last one may be missing. */
+    OptionalLong hiddenBefore(ProducerAppend.Records records) {
+        return batches > 0 ? startIfAfter(records, batches - 1) : OptionalLong.empty();
+    }
+
+    private OptionalLong startIfAfter(ProducerAppend.Records records, int index) {
         // Sequences wrap around. Those up to half the range before a sequence count as earlier.
-        int distance = Sequence.minus(window[0].firstSequence(), records.lastSequence());
-        boolean isEarlier = distance > 0 && distance < Integer.MAX_VALUE / 2;
-        return isEarlier ? OptionalLong.of(window[0].firstOffset()) : OptionalLong.empty();
+        int distance = Sequence.minus(window[index].firstSequence(), records.lastSequence());
+        boolean isEarlier = records.producerEpoch() == epoch && distance > 0 && distance < Integer.MAX_VALUE / 2;
+        return isEarlier ? OptionalLong.of(window[index].firstOffset()) : OptionalLong.empty();
     }
 
     long producerId() {

@@ -138,11 +138,14 @@ public final class ProducerStateTable {
 
     /**
      * Tells if {@code records} may be a duplicate that {@code decide} cannot recognise, because the producer's state
-     * came from a snapshot. If so, returns the offset before which the log would have the batch.
+     * came from a snapshot, or from a log that was damaged. If so, returns the offset before which the log would have the batch.
      */
-    public OptionalLong forgottenBefore(ProducerAppend.Records records) {
+    public OptionalLong forgottenBefore(ProducerAppend.Records records, boolean wasDamaged) {
         ProducerState known = producers.get(records.producerId());
-        return known == null ? OptionalLong.empty() : known.forgottenBefore(records);
+        if (known == null) {
+            return OptionalLong.empty();
+        }
+        return wasDamaged ? known.hiddenBefore(records) : known.forgottenBefore(records);
     }
 
     /**

@@ -104,6 +104,8 @@ class JournalFaultsTest {
         compactor.take(task, swap, logs.nowMs);
         logs.simulatedDisk().limitOpenFiles(Integer.MAX_VALUE);
         logs.run(task);
+        // Each shortage pauses the compaction.
+        logs.nowMs += 30_000;
 
         assertThat(logs.compact()).isTrue();
         assertThat(logs.readAll(0).values()).containsExactly("a", "b");

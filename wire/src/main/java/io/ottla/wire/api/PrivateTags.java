@@ -87,6 +87,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;
 
+    /** Marks the fetch of a damaged replica, which needs a right to the cluster and none to the topic. */
+    @CarriedBy(FetchRequest.class)
+    public static final int REPAIR = 15_000;
+
     /** Tells a replica how far a log is compacted, and which tombstones it has to keep. */
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int COMPACTION = 15_000;

@@ -146,7 +146,7 @@ public final class LogAppender implements LogGuard.Staging {
     private AppendVerdict decide(ProducerAppend.Records records, AppendRequest request) throws IOException {
         AppendVerdict verdict = log.producers.decide(records, request.origin(), request.ticket());
         if (verdict instanceof AppendVerdict.Rejected && request.origin() == AppendOrigin.CLIENT) {
-            OptionalLong endOffset = log.producers.forgottenBefore(records);
+            OptionalLong endOffset = log.producers.forgottenBefore(records, log.health.hasHiddenBatches());
             if (endOffset.isPresent()) {
                 return DuplicateSearch.find(records, endOffset.getAsLong(), log.segments)
                         .orElse(verdict);

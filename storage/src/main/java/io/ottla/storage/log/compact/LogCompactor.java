@@ -45,6 +45,7 @@ public final class LogCompactor {
     private final LogGuard guard;
     private OptionalLong cleanedOffset;
     private TombstoneHold hold = TombstoneHold.NONE;
+    private long formerCleanedOffset;
     private CompactionTask running;
     private boolean uncleanable;
     private boolean paused;
@@ -159,7 +160,7 @@ public final class LogCompactor {
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
     private boolean awaitsRepair() {
-        return log.health.isRepairable() && log.health.isDamaged();
+        return log.health.isRepairRunning() || (log.health.isRepairable() && log.health.isDamaged());
     }
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
@@ -290,9 +291,28 @@ public final class LogCompactor {
         cancel();
         // The damage may be gone with the records.
         uncleanable = false;
+        formerCleanedOffset = Math.min(formerCleanedOffset, endOffset);
         if (cleanedOffset.isPresent()) {
             cleanedOffset = OptionalLong.of(Math.min(cleanedOffset.getAsLong(), endOffset));
         }
+    }
+
+    /** Makes the records from {@code offset} on dirty, since a repair brings back values that they had replaced. */
+    public void cleanAgainFrom(long offset) {
+        formerCleanedOffset = everCleanedOffset();
+        marks().lowerCleaned(offset);
+        if (cleanedOffset.isPresent()) {
+            cleanedOffset = OptionalLong.of(Math.min(cleanedOffset.getAsLong(), offset));
+        }
+    }
+
+    /** The cleaned offset as it would be without {@link #cleanAgainFrom}. */
+    public long everCleanedOffset() {
+        return Math.max(formerCleanedOffset, cleanedOffset.orElse(0));
+    }
+
+    public void noteRepaired() {
+        uncleanable = false;
     }
 
     /** Asks a running compaction to end soon. */

@@ -28,6 +28,7 @@ import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.OffsetSearch;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.repair.LogRepairs;
 import io.ottla.storage.log.state.LogEpochs;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogHealth;
@@ -170,6 +171,11 @@ public final class PartitionLog {
     /** Truncates the log without losing the records. */
     public LogCuts cuts() {
         return new LogCuts(cutter(), coldReads);
+    }
+
+    /** Replaces damaged records. */
+    public LogRepairs repairs() {
+        return new LogRepairs(log, guard, flusher, reader, compactor, coldReads);
     }
 
     public LogFlushes flushes() {
@@ -396,9 +402,9 @@ public final class PartitionLog {
 
     // Moving to another data folder.
 
-    /** True if another thread works on the log's files: a flush or a compaction. */
+    /** True if another thread works on the log's files: a flush, a compaction or a repair. */
     public boolean isBusy() {
-        return flusher.isRunning() || compactor.isRunning();
+        return flusher.isRunning() || compactor.isRunning() || log.health.isRepairRunning();
     }
 
     /** The number of times that records were removed from the log's end. */

@@ -60,6 +60,13 @@ public final class ColdReads {
         return Optional.of(read(next.getAsLong(), wanted, ahead, check));
     }
 
+    /** Like {@link #before}, but checks the records even if they are in memory. */
+    public Optional<ColdRead> recheck(long startOffset, int maxBytes) {
+        return startOffset >= log.localStartOffset() && startOffset < log.logEndOffset()
+                ? Optional.of(read(startOffset, Math.max(1, maxBytes), 0, ColdRead.Check.REPLICA))
+                : Optional.empty();
+    }
+
     /** Returns a read of records in the log, cached or not, that only looks for damage. */
     public ColdRead scrub(long startOffset, int maxBytes) {
         return read(startOffset, maxBytes, 0, ColdRead.Check.SCRUB);

@@ -18,6 +18,7 @@ public final class LogHealth {
     private boolean hasOnlyReadErrors;
     private List<OffsetRange> doubtedGaps = List.of();
     private long hiddenEndOffset;
+    private boolean isRepairRunning;
 
     /** Null for a log without other replicas. */
     private Runnable onChange;
@@ -90,6 +91,19 @@ public final class LogHealth {
         }
     }
 
+    /** True while a repair writes a segment, even if the damage is gone meanwhile. Compaction would use the same files. */
+    public boolean isRepairRunning() {
+        return isRepairRunning;
+    }
+
+    public void noteRepairRuns(boolean runs) {
+        isRepairRunning = runs;
+    }
+
+    public void noteRepairedBelow(long offset) {
+        keepDamageWithin(offset, Long.MAX_VALUE);
+    }
+
     private boolean add(long fromOffset, long toOffset) {
         List<OffsetRange> all = new ArrayList<>();
         long from = fromOffset;
@@ -141,6 +155,11 @@ public final class LogHealth {
         boolean hides =
                 !doubtedGaps.isEmpty() || (isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset);
         return hides ? hiddenEndOffset : 0;
+    }
+
+    /** True if the producers' state was read while the log was damaged, even if it is repaired since. */
+    public boolean hasHiddenBatches() {
+        return hiddenEndOffset > 0;
     }
 
     /** True if the log is damaged, or has a gap in doubt. */

@@ -128,6 +128,13 @@ public final class ProducerSnapshotFiles {
         return Optional.empty();
     }
 
+    /** The snapshot at exactly this offset; empty if it is missing or damaged. */
+    public Optional<ProducerSnapshot> at(long offset) throws IOException {
+        return has(offset)
+                ? newest(offset).filter(found -> found.offset() == offset).map(Loaded::snapshot)
+                : Optional.empty();
+    }
+
     /** A snapshot with its offset. */
     record Loaded(long offset, ProducerSnapshot snapshot) {}
 

@@ -149,6 +149,19 @@ public final class Segments {
         recount();
     }
 
+    /** Adds a closed segment in a gap between two others. */
+    public void insert(LogSegment segment) {
+        int index = floor(segment.baseOffset()) + 1;
+        Invariant.check(
+                index > 0 && index < list.size() && !hasOneAt(segment.baseOffset()), "the segment lies in a gap");
+        list.add(index, segment);
+        report(segment.baseOffset(), segment.baseOffset());
+        if (closed != null) {
+            closed.add(segment);
+        }
+        recount();
+    }
+
     /**
      * The number of calls of {@link #replace} so far. It shows if files were replaced while another thread read them.
      */

@@ -75,15 +75,23 @@ public record TrialReads(
                 .maxBytes(settings.responseMaxBytes())
                 .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
-        new LeaderCalls(peers, addresses, settings.nodeId(), brokerEpoch, settings.timeoutMs())
-                .fetch(
+        calls().fetch(
                         replicaId,
                         request,
                         outcome -> answers.tell(turn ->
                                 then.accept(dataIn(outcome).flatMap(data -> check(data, offset, leaderEpoch)))));
     }
 
-    private static Optional<PartitionData> dataIn(Outcome<FetchResponse> outcome) {
+    /** The reads of repairs, on the same connections. */
+    public RangeReads ranges() {
+        return new RangeReads(partitions, calls());
+    }
+
+    private LeaderCalls calls() {
+        return new LeaderCalls(peers, addresses, settings.nodeId(), brokerEpoch, settings.timeoutMs());
+    }
+
+    static Optional<PartitionData> dataIn(Outcome<FetchResponse> outcome) {
         if (!(outcome instanceof Outcome.Answered<FetchResponse> answer)) {
             return Optional.empty();
         }

@@ -319,6 +319,15 @@ public final class PartitionService {
         storeOffsets(partition, offsets, stored);
     }
 
+    /** Stores the offsets by which a start judges the gaps and the old values in a repaired segment. */
+    public void storeBeforeRepair(Partition partition, Runnable stored) {
+        SequencedMap<OffsetCheckpoint, Long> offsets = new LinkedHashMap<>();
+        offsets.put(OffsetCheckpoint.LOG_START_OFFSET, partition.log().logStartOffset());
+        offsets.put(OffsetCheckpoint.RECOVERY_POINT, partition.log().recoveryPoint());
+        partition.log().compactor().cleanedOffset().ifPresent(offset -> offsets.put(OffsetCheckpoint.CLEANER, offset));
+        storeOffsets(partition, offsets, stored);
+    }
+
     private void storeBeforeCompaction(Partition partition, Runnable stored) {
         Map<OffsetCheckpoint, Long> point =
                 Map.of(OffsetCheckpoint.RECOVERY_POINT, partition.log().recoveryPoint());

@@ -74,7 +74,9 @@ public final class ColdReadGate {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
-        Optional<ColdRead> cold = reads.before(startOffset, maxBytes, checkOf(partition));
+        Optional<ColdRead> cold = reader.isForRepair()
+                ? reads.recheck(startOffset, maxBytes)
+                : reads.before(startOffset, maxBytes, checkOf(partition));
         if (cold.isPresent() && !open) {
             return new ReadElsewhere(partition, cold.get(), startOffset, maxBytes, reader);
         }

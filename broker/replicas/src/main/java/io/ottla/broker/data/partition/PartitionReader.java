@@ -29,6 +29,11 @@ public interface PartitionReader {
         return false;
     }
 
+    /** True if the records replace damaged ones on another replica. They are then checked even if they are in memory. */
+    default boolean isForRepair() {
+        return false;
+    }
+
     /** The partition is missing, or cannot be read. */
     void failed(ErrorCode error);
 

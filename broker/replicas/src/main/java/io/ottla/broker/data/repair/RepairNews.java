@@ -60,8 +60,7 @@ final class RepairNews {
                 && partition.log().health().isDamaged()
                 && warnings.admits(turn)) {
             LOG.warn(
-                    "The replica of {} follows with its damage for now. A repair needs the other replicas in sync,"
-                            + " and room for a copy of the log",
+                    "The replica of {} follows with its damage for now. `ottla status` shows how its repair stands",
                     partition);
         }
     }
@@ -96,6 +95,21 @@ final class RepairNews {
         }
     }
 
+    void lacksSource(Partition partition, long offset, ShardTurn turn) {
+        if (warnings.admits(turn)) {
+            LOG.warn(
+                    "The repair of {} is tried again later: no other replica has delivered offset {} yet",
+                    partition,
+                    offset);
+        }
+    }
+
+    void needsCopy(Partition partition, String reason, ShardTurn turn) {
+        if (notes.admits(turn)) {
+            LOG.info("The repair of {} needs more than the damaged records: {}", partition, reason);
+        }
+    }
+
     void cut(Partition partition, ShardTurn turn) {
         if (notes.admits(turn)) {
             LOG.info(
@@ -120,7 +134,7 @@ final class RepairNews {
         }
         latest.addLast(new ReplicaStatus(partition.name(), ReplicaStatus.State.REPAIRED, turn.nowMs(), List.of()));
         if (notes.admits(turn)) {
-            LOG.info("Repaired {}: it has all records, and is in sync again", partition);
+            LOG.info("Repaired {}: it has all records again", partition);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record ReplicaStatus(TopicPartition partition, State state, long sinceMs, List<OffsetRange> damage) {
     public enum State {
-        /** Leads or follows with its damage, until other replicas allow a repair. */
+        /** Leads or follows with its damage, until that is repaired. */
         DAMAGED,
         /** May have missed tombstones, and follows no further until its log is cut for a new copy. */
         STALE,

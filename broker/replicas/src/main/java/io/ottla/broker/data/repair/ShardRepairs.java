@@ -63,6 +63,7 @@ final class ShardRepairs implements PartitionWatcher {
     /** Safe from any thread. */
     void stop() {
         isStopped = true;
+        table.shard().sendEvenIfFull(turn -> troubled.values().forEach(TroubledReplica::close));
     }
 
     /** Safe from any thread. */

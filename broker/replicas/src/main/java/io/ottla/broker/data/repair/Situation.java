@@ -16,11 +16,11 @@ record Situation(
         int self, PartitionRegistration partition, int minInSync, Damage damage, Room room, boolean lacksRemote) {
     enum Damage {
         NONE,
-        /** This broker could copy the log now. */
+        /** Only a cut and a new copy can mend the log, and this broker could do that now. */
         REPAIRABLE,
         /** The log may have missed tombstones, and follows no further. This broker could copy it now. */
         STALE,
-        /** A copy has to wait for room, or for other repairs. */
+        /** The log keeps its damage for now: its repair waits, or takes long. */
         DEFERRED
     }
 

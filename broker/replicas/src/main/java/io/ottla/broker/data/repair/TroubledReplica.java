@@ -17,6 +17,12 @@ import java.util.Optional;
 
 /** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
 final class TroubledReplica {
+    /** A damaged leader keeps the lead this long while its repair is under way. Only the readers of the damage wait. */
+    private static final long LEAD_MS = 5_000;
+
+    /** The same, if producers would have to wait for its return to the in-sync replicas. */
+    private static final long NEEDED_LEAD_MS = 60_000;
+
     private final Partition partition;
     private final RepairTools tools;
     private final ShardTurn turn;
@@ -27,6 +33,7 @@ final class TroubledReplica {
     private final ReadRetry retry;
     private final RepairEnd end;
     private final CopyRoom copy;
+    private final RangeRepair range;
 
     /** The latest trouble of each kind, which may be over. */
     private final Map<Class<? extends Trouble>, Trouble> troubles = new LinkedHashMap<>();
@@ -36,6 +43,10 @@ final class TroubledReplica {
 
     private int reportedEpoch;
     private boolean isRepairing;
+
+    /** The last time at which the replica was no damaged leader. */
+    private long harmlessMs;
+
     private Optional<ReplicaStatus> status = Optional.empty();
 
     TroubledReplica(Partition partition, RepairTools tools, ShardTurn turn) {
@@ -49,6 +60,8 @@ final class TroubledReplica {
         this.gaps = new GapCheck(partition, tools, turn);
         this.end = new RepairEnd(partition, tools.table(), tools.news());
         this.copy = new CopyRoom(partition, tools, turn);
+        this.range = new RangeRepair(partition, tools, turn);
+        this.harmlessMs = turn.steadyMs();
         // Damage needs no report, since the log is asked for it each time.
         note(new Trouble.Damaged());
     }
@@ -70,12 +83,14 @@ final class TroubledReplica {
         return absence.isOver(turn.steadyMs())
                 && !gaps.isOpen()
                 && !copy.isCopying()
+                && !range.isOpen()
                 && troubles.keySet().stream().noneMatch(this::has)
                 && !partition.log().cuts().awaitsRepair();
     }
 
     void close() {
         copy.close();
+        range.close();
     }
 
     void led() {
@@ -92,7 +107,11 @@ final class TroubledReplica {
     }
 
     private boolean needsCopy() {
-        return has(Trouble.Stale.class) || has(Trouble.Damaged.class);
+        return has(Trouble.Stale.class) || isRangeRepair(RangeRepair.Progress.NEEDS_COPY);
+    }
+
+    private boolean isRangeRepair(RangeRepair.Progress progress) {
+        return has(Trouble.Damaged.class) && range.progress() == progress;
     }
 
     /** @param mayRepair false if other repairs have to end first */
@@ -104,8 +123,14 @@ final class TroubledReplica {
         if (!view.hosts(known) || !view.isRegistered()) {
             return;
         }
-        Situation now = withRoom(new Situation(
-                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class)));
+        if (absence.stage() != Stage.CUTTING) {
+            range.step();
+        }
+        if (tools.table().online(partition.name()) != partition) {
+            return;
+        }
+        Situation now = withDamage(withRoom(new Situation(
+                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class))));
         survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
         Stage before = absence.stage();
         if (before == Stage.SERVING) {
@@ -168,6 +193,17 @@ final class TroubledReplica {
             return now;
         }
         return copy.admits(now, absence.stage() != Stage.SERVING) ? now : now.deferred();
+    }
+
+    /** Lets a leader hand over if the repair of its damaged range waits, or takes long. */
+    private Situation withDamage(Situation now) {
+        if (!now.leads() || !has(Trouble.Damaged.class)) {
+            harmlessMs = turn.steadyMs();
+        }
+        boolean isNeeded = !now.canBeSpared() && partition.log().health().hiddenEndOffset() == 0;
+        boolean isSoonOver = isRangeRepair(RangeRepair.Progress.UNDER_WAY)
+                && turn.steadyMs() - harmlessMs < (isNeeded ? NEEDED_LEAD_MS : LEAD_MS);
+        return now.damage() == Damage.NONE && has(Trouble.Damaged.class) && !isSoonOver ? now.deferred() : now;
     }
 
     private Damage damage(boolean mayRepair) {

@@ -6,6 +6,7 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.fetchsession.FetchSessionRequest;
 import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.Receipts;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
@@ -118,13 +119,15 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         boolean hasState = context.apiVersion() >= FIRST_VERSION_WITH_REPLICA_STATE;
         int replicaId = hasState ? request.replicaState().replicaId() : request.replicaId();
         FetchSessionRequest session = sessionRequest(context.apiVersion(), request, replicaId, view);
-        FetchTerms terms = replicaId >= 0
-                ? termsOfFollower(
-                        context,
-                        request,
-                        new FollowerId(
-                                replicaId, hasState ? request.replicaState().replicaEpoch() : ReplicaBrokers.NO_EPOCH))
-                : termsOfClient(context, request, !isOfRegistry(context, session));
+        FetchTerms terms;
+        if (replicaId >= 0) {
+            long brokerEpoch = hasState ? request.replicaState().replicaEpoch() : ReplicaBrokers.NO_EPOCH;
+            terms = termsOfReplica(context, request, new FollowerId(replicaId, brokerEpoch));
+        } else if (RangeReads.isOne(request)) {
+            terms = termsOfReplica(context, request, null);
+        } else {
+            terms = termsOfClient(context, request, !isOfRegistry(context, session));
+        }
         if (terms.fromFollower() && context.access().waits()) {
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
@@ -142,11 +145,15 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         }
     }
 
-    /** Quotas and {@code fetch.max.bytes} do not apply to followers, since producers wait for them. */
-    private FetchTerms termsOfFollower(RequestContext context, FetchRequest request, FollowerId follower) {
+    /**
+     * Quotas and {@code fetch.max.bytes} do not apply to replicas, since producers wait for them.
+     *
+     * @param follower null for a repair
+     */
+    private FetchTerms termsOfReplica(RequestContext context, FetchRequest request, FollowerId follower) {
         return new FetchTerms(
                 follower,
-                null,
+                follower == null ? ReplicaSelector.LEADER : null,
                 Isolation.LOG_END,
                 request.maxBytes(),
                 request.minBytes(),

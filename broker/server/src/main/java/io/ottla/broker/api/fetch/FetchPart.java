@@ -24,6 +24,7 @@ record FetchPart(
             alarm.set(partition, asked);
         }
         if (shard.isFirstRead()
+                && !isForRepair()
                 && fetched.recordsSizeInBytes() > 0
                 && fetched.throttling() != Throttling.REMOTE
                 && partition.leadership().replicated()) {
@@ -40,6 +41,11 @@ record FetchPart(
     @Override
     public boolean isLeaderOf(Partition partition) {
         return shard.isFromLeader(partition, asked);
+    }
+
+    @Override
+    public boolean isForRepair() {
+        return shard.isForRepair();
     }
 
     @Override

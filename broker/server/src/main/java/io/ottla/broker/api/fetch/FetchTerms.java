@@ -34,6 +34,11 @@ record FetchTerms(
         return follower != null;
     }
 
+    /** A damaged replica reads as far as a follower, from any replica, but its offset says nothing of its log. */
+    boolean isForRepair() {
+        return follower == null && isolation == Isolation.LOG_END;
+    }
+
     /** A damaged leader asks its followers for the records that it cannot read. */
     boolean isFromLeader(Partition partition, FetchPartition asked) {
         return fromFollower()
@@ -42,10 +47,10 @@ record FetchTerms(
                 && partition.leadership().epoch() == asked.currentLeaderEpoch();
     }
 
-    /** Tells if the client may read a topic. A follower needs a right to the cluster instead. */
+    /** Tells if the client may read a topic. A replica needs a right to the cluster instead. */
     boolean mayRead(String topic) {
         return access.isUnlimited()
-                || (fromFollower()
+                || (fromFollower() || isForRepair()
                         ? access.may(Operation.CLUSTER_ACTION)
                         : access.may(Operation.READ, ResourceKind.TOPIC, topic));
     }

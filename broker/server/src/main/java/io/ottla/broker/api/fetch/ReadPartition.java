@@ -169,7 +169,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Math.min(limit, partition.highWatermark()),
                 Math.min(limit, partition.log().lastStableOffset()),
                 partition.log().logStartOffset(),
-                terms.fromFollower() ? CompactionNews.of(partition) : Optional.empty());
+                terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty());
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

@@ -114,6 +114,10 @@ final class ShardFetch {
         return terms.isFromLeader(partition, asked);
     }
 
+    boolean isForRepair() {
+        return terms.isForRepair();
+    }
+
     boolean isFirstRead() {
         return isFirstRead;
     }

@@ -30,6 +30,8 @@ class HinderedRepairTest {
     void theLeadReachesTheOnlySoundReplica() {
         partition.configure("min.insync.replicas", "3");
         partition.fill(BATCHES);
+        partition.blockRepairs(1);
+        partition.blockRepairs(2);
         partition.flip(2, 1);
         partition.awaitDamage(2);
         partition.flip(1, 1);
@@ -60,12 +62,12 @@ class HinderedRepairTest {
 
     @Test
     void cutFilesOutliveARestartAndTheElectionOfAShorterLog() {
-        partition.fill(BATCHES);
-        partition.flip(3, 1);
-        partition.awaitDamage(3);
+        partition.fill(BATCHES - 4);
+        partition.hideProducer(3);
         for (int ms = 0; ms < 10_000 && !partition.log(3).cuts().awaitsRepair(); ms += 10) {
             cluster.run(10);
         }
+        assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
         cluster.hosts().forEach(SimulatedHost::kill);
         for (int node : List.of(1, 2)) {
             partition.segments(node).stream().skip(2).forEach(partition.files(node)::delete);
@@ -82,7 +84,7 @@ class HinderedRepairTest {
         partition.await("node 3 is in sync", () -> partition.state().isr().contains(3));
         cluster.run(2_000);
 
-        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.endOffset() == BATCHES);
+        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.endOffset() == BATCHES - 2);
     }
 
     @Test

@@ -1,11 +1,15 @@
 package io.ottla.broker.node.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.ReplicaMoves;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ApiKey;
@@ -18,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -198,6 +203,28 @@ final class ScriptedPartition implements AutoCloseable {
         files(node).flipBit(segments(node).get(segment), Byte.SIZE * (position + RecordBatch.HEADER_SIZE + 30));
     }
 
+    /**
+     * Appends two batches, which must begin a segment. The node restarts with damage in the first, and so never learns of its
+     * producer. Only a cut can repair that.
+     */
+    void hideProducer(int node) {
+        append(batch("at " + nowMs()).producer(1L << 41, (short) 0, 0));
+        fill(1);
+        cluster.host(node).kill();
+        flip(node, segments(node).size() - 1);
+        start(node);
+    }
+
+    /** Leaves a node no room for repaired segments, until its disk is healed. */
+    void blockRepairs(int node) {
+        cluster.host(node)
+                .disk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE
+                                && path.toString().endsWith(".cleaned")
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+    }
+
     void lose(int node, int segment) {
         cluster.log().expectFindings();
         files(node).delete(segments(node).get(segment));
@@ -239,8 +266,13 @@ final class ScriptedPartition implements AutoCloseable {
         cluster.runUntil(what, PATIENCE_MS, condition);
     }
 
+    /** Looks often, since a repair takes only a moment. */
     void awaitDamage(int node) {
-        await("the damage is found", () -> log(node).health().isDamaged());
+        long endMs = nowMs() + PATIENCE_MS;
+        while (!log(node).health().isDamaged()) {
+            assertThat(nowMs()).as("the time until the damage is found").isLessThan(endMs);
+            cluster.run(100);
+        }
     }
 
     void awaitSound() {

@@ -48,8 +48,8 @@ class ShrinkingIsrTest {
 
     @Test
     void damageIsToldFromAReassignment() {
-        partition.fill(7);
-        partition.flip(2, 1);
+        partition.fill(6);
+        partition.hideProducer(2);
         awaitReason("stepped aside");
         partition.awaitSound();
         cluster.operator().reassign(partition.id(), List.of(1, 3));

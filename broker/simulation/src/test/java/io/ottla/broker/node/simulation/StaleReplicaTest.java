@@ -160,10 +160,26 @@ class StaleReplicaTest {
     }
 
     @Test
-    void aLogStaysWhileNoOtherReplicaCanDeliverItsRecords() {
+    void aStaleReplicaRepairsTheOthersBeforeItIsCopied() {
         stayAway();
+        long damaged = partition
+                .files(1)
+                .batches(partition.segments(1).get(1))
+                .getFirst()
+                .baseOffset();
         partition.flip(1, 1);
         partition.flip(2, 1);
+        partition.start(3);
+
+        absence.check();
+        assertThat(ScriptedPartition.ALL)
+                .allMatch(node -> partition.offsets(node).contains(damaged));
+    }
+
+    @Test
+    void aLogStaysWhileNoOtherReplicaCanDeliverItsRecords() {
+        stayAway();
+        ScriptedPartition.ALL.forEach(node -> partition.flip(node, 1));
         partition.start(3);
         List<Long> before = partition.offsets(3);
 

@@ -49,6 +49,11 @@ public record LeaderCalls(
             return;
         }
         request.replicaState(new FetchRequest.ReplicaState().replicaId(nodeId).replicaEpoch(epoch));
+        send(leader, request, then);
+    }
+
+    /** Sends a fetch as it is. */
+    public void send(int leader, FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
         call(
                 leader,
                 new PeerCall<>(ApiKey.FETCH, FETCH_VERSIONS, version -> request, FetchResponse::read, timeoutMs),

@@ -1,0 +1,134 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damaged replicas fetch only the damaged records, and stay in sync. Node 1 leads. */
+class RangeRepairTest {
+    private final ScriptedPartition partition = new ScriptedPartition(1);
+    private final SimulatedCluster cluster = partition.cluster;
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    private void awaitRepairInSync(List<Integer> nodes) {
+        int epoch = partition.state().partitionEpoch();
+        nodes.forEach(partition::awaitDamage);
+        partition.await(
+                "the damage is gone",
+                () -> nodes.stream()
+                        .noneMatch(node -> partition.log(node).health().isDamaged()));
+        assertThat(partition.state().partitionEpoch()).isEqualTo(epoch);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, 1, 0", "delete, 2, 0", "compact, 1, 0", "compact, 2, 0", "delete, 2, 49"})
+    void oneFlippedBitCostsOneFetchWhileASecondNodeIsDown(String policy, int node, int segment) {
+        partition.configure("cleanup.policy", policy);
+        partition.fill(149);
+        List<Long> offsets = partition.offsets(node);
+        cluster.host(3).kill();
+        partition.await("it is out of sync", () -> !partition.state().isr().contains(3));
+
+        partition.flip(node, segment);
+        partition.awaitDamage(node);
+        long before = cluster.network().fetchedBytes(node);
+        awaitRepairInSync(List.of(node));
+
+        assertThat(partition.offsets(node)).isEqualTo(offsets);
+        assertThat(cluster.network().fetchedBytes(node) - before).isBetween(400L, 2_500L);
+    }
+
+    @Test
+    void threeReplicasMendEachOtherThoughEachBatchIsLeftOnlyOnce() {
+        partition.fill(10);
+        List<Long> offsets = partition.offsets(1);
+        for (int node : ScriptedPartition.ALL) {
+            partition.flip(node, 1, node % 3);
+            partition.flip(node, 1, (node + 1) % 3);
+        }
+
+        partition.await(
+                "all have all records",
+                () -> ScriptedPartition.ALL.stream()
+                        .allMatch(node -> partition.offsets(node).equals(offsets)));
+        partition.awaitSound();
+    }
+
+    private void pauseCompaction(int node) {
+        partition.restart(node, () -> cluster.host(node).addToSettings("log.cleaner.enable=false"));
+        partition.awaitSound();
+    }
+
+    /** Puts a key at offset 1, in the first segment, and its tombstone at offset 7, in the third. */
+    private void deleteKey() {
+        partition.fill(1);
+        partition.append(partition.batch("deleted"));
+        partition.fill(5);
+        partition.append(partition.tombstone("deleted"));
+        partition.fill(6);
+    }
+
+    private void compactUntilGone(long offset, List<Integer> nodes) {
+        partition.await("offset " + offset + " is gone", () -> {
+            partition.fill(3);
+            cluster.run(1_000);
+            return nodes.stream().noneMatch(node -> partition.offsets(node).contains(offset));
+        });
+    }
+
+    @Test
+    void aKeyStaysDeletedIfTheSourcesHaveRemovedItsDamagedTombstone() {
+        pauseCompaction(3);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        deleteKey();
+        compactUntilGone(7, List.of(1, 2));
+        assertThat(partition.offsets(3)).contains(1L, 7L);
+
+        partition.restart(3, () -> partition.lose(3, 2));
+        partition.awaitSound();
+
+        assertThat(partition.keys(3)).doesNotContain("deleted").isEqualTo(partition.keys(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKeyStaysDeletedIfTheSourcesStillHaveItsValue(boolean isTombstoneGone) {
+        pauseCompaction(1);
+        pauseCompaction(2);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("delete.retention.ms", isTombstoneGone ? "200" : "20000");
+        deleteKey();
+        compactUntilGone(isTombstoneGone ? 7 : 1, List.of(3));
+        assertThat(partition.offsets(1)).contains(1L);
+
+        partition.restart(3, () -> partition.lose(3, 0));
+        partition.awaitSound();
+        compactUntilGone(7, List.of(3));
+
+        assertThat(partition.keys(3)).doesNotContain("deleted").isEqualTo(partition.keys(1));
+    }
+
+    @Test
+    void aWipedSegmentOfALogWithRemovedTombstonesIsFetchedAlone() {
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        deleteKey();
+        compactUntilGone(7, ScriptedPartition.ALL);
+
+        cluster.log().expectFindings();
+        Path first = partition.segments(3).getFirst();
+        partition.files(3).write(first, new byte[partition.files(3).copyOf(first).length]);
+        awaitRepairInSync(List.of(3));
+
+        assertThat(partition.keys(3)).isEqualTo(partition.keys(1));
+    }
+}

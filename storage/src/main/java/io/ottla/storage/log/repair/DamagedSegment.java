@@ -1,0 +1,133 @@
+package io.ottla.storage.log.repair;
+
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.segment.BatchPlace;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentCheck;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Reads the sound batches of the segment that a repair replaces, from first to last. Owned by a {@link SegmentRepair}. */
+final class DamagedSegment {
+    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CRC_AT = 17;
+    private static final int UNKNOWN = -1;
+
+    private final RepairPlan plan;
+    private final LogSegment segment;
+    private final LeaderEpochCache epochs;
+
+    /** The position after the last batch that was read or confirmed; {@link #UNKNOWN} after one that was not. */
+    private int position;
+
+    /**
+     * @param batches sound ones; may be empty
+     * @param damagedToOffset the end of the damage that follows them, if any does
+     * @param isLast true if neither batches nor damage follow
+     */
+    record Piece(ByteBuffer batches, OptionalLong damagedToOffset, boolean isLast) {
+        static Piece ofDamage(long toOffset) {
+            return new Piece(ByteBuffer.allocate(0), OptionalLong.of(toOffset), false);
+        }
+    }
+
+    DamagedSegment(RepairPlan plan, LeaderEpochCache epochs) {
+        this.plan = plan;
+        this.epochs = epochs;
+        this.segment = new LogSegment(plan.newPool(), plan.folder(), plan.segment(), 0, 0);
+    }
+
+    /** Reads and checks some batches from {@code offset} on. It also finds damage that the log does not know of. */
+    Piece read(long offset) throws ShortageException {
+        Optional<OffsetRange> known = plan.damage().stream()
+                .filter(range -> range.toOffset() > offset)
+                .findFirst();
+        try {
+            return known.isPresent() && known.get().contains(offset)
+                    ? Piece.ofDamage(known.get().toOffset())
+                    : check(offset, known);
+        } catch (CorruptLogException damaged) {
+            return Piece.ofDamage(damaged.damage().toOffset());
+        } catch (ShortageException passing) {
+            throw passing;
+        } catch (IOException unreadable) {
+            return Piece.ofDamage(Damage.SEGMENT_END);
+        }
+    }
+
+    private Piece check(long offset, Optional<OffsetRange> known) throws IOException {
+        long endOffset = plan.range().toOffset();
+        long stopOffset = known.map(OffsetRange::fromOffset).orElse(endOffset);
+        OptionalLong knownEnd = known.stream().mapToLong(OffsetRange::toOffset).findFirst();
+        Optional<BatchPlace> first = segment.find(offset);
+        if (first.isEmpty()) {
+            return new Piece(ByteBuffer.allocate(0), knownEnd, known.isEmpty());
+        }
+        if (first.get().baseOffset() < offset) {
+            return Piece.ofDamage(first.get().lastOffset() + 1);
+        }
+
+        int start = first.get().position();
+        SegmentCheck.Result result = new SegmentCheck(segment, new SegmentCheck.Expected(endOffset, stopOffset, epochs))
+                .run(offset, first.get(), 0, (long) start + PIECE_BYTES);
+        ByteBuffer batches = bytesAt(start, result.endPosition() - start);
+        position = batches.hasRemaining() ? result.endPosition() : position;
+        if (result.damage().isPresent()) {
+            return new Piece(batches, OptionalLong.of(result.damage().get().toOffset()), false);
+        }
+        return result.nextOffset() < stopOffset
+                ? new Piece(batches, OptionalLong.empty(), false)
+                : new Piece(batches, knownEnd, known.isEmpty());
+    }
+
+    /** True if the next damaged bytes were this batch: they still have its CRC, or all that the CRC covers. */
+    boolean confirms(RecordBatch batch) {
+        int body = CRC_AT + Integer.BYTES;
+        int bodyBytes = batch.sizeInBytes() - body;
+        return next(batch.sizeInBytes())
+                .filter(old -> old.getInt(CRC_AT) == batch.crc()
+                        || old.slice(body, bodyBytes)
+                                .equals(batch.bytes().slice().slice(body, bodyBytes)))
+                .isPresent();
+    }
+
+    /** True if the file had no further batch below {@code offset}. */
+    boolean confirmsGapUpTo(long offset) {
+        return next(Long.BYTES).filter(old -> old.getLong(0) == offset).isPresent();
+    }
+
+    /** Notes that another replica's batch has replaced damaged bytes. */
+    void pass(RecordBatch batch, boolean isConfirmed) {
+        position = isConfirmed ? position + batch.sizeInBytes() : UNKNOWN;
+    }
+
+    private Optional<ByteBuffer> next(int count) {
+        try {
+            return position == UNKNOWN || count > segment.sizeBytes() - position
+                    ? Optional.empty()
+                    : Optional.of(bytesAt(position, count));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private ByteBuffer bytesAt(int start, int count) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(count);
+        if (count > 0 && segment.read(start, bytes) < count) {
+            throw new EOFException("Segment " + segment.baseOffset() + " in " + plan.folder() + " is too short");
+        }
+        return bytes.flip();
+    }
+
+    void close() {
+        segment.close();
+    }
+}

@@ -1,0 +1,36 @@
+package io.ottla.storage.log.repair;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.SegmentConfig;
+import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.SegmentFacts;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The facts about a damaged segment when its repair begins. Immutable.
+ *
+ * @param earlier the segments before it. They are read only if the producers' snapshot at its start is lost
+ * @param range its offsets, without those below the log's start
+ * @param damage the known damage within the range, ascending
+ * @param rewrites how often the log's files had been compacted or truncated
+ */
+record RepairPlan(
+        Disk disk,
+        Path folder,
+        SegmentFacts segment,
+        List<SegmentFacts> earlier,
+        OffsetRange range,
+        List<OffsetRange> damage,
+        List<EpochEntry> epochs,
+        SegmentConfig config,
+        long rewrites) {
+    /** A segment and its three indexes. */
+    private static final int OPEN_FILES = 4;
+
+    FilePool newPool() {
+        return FilePool.forOneTask(disk, OPEN_FILES);
+    }
+}

@@ -1,0 +1,241 @@
+package io.ottla.storage.log.repair;
+
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.segment.LegacyMessage;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes the replacement for one damaged segment: its own sound batches, and another replica's in the place of the rest.
+ * Any thread may run a step, but only one at a time. Between steps, all that was written is on disk, and no file is open.
+ *
+ * <pre>
+ *   old      a b x x e f         x: damaged
+ *   step     copy fill copy
+ *   new      a b c d e f
+ * </pre>
+ *
+ * <p>The steps throw a {@link StorageFailure} when the disk refuses.
+ */
+public final class SegmentRepair {
+    private static final int STEP_BYTES = 8 << 20;
+
+    final RepairPlan plan;
+    final RepairedProducers producers;
+
+    private final LeaderEpochCache epochs;
+    private final DamagedSegment old;
+
+    /** Null before the first step. */
+    private LogSegment written;
+
+    /** The end of the last written batch. */
+    private long writtenOffset;
+
+    /** The offsets below it are done: {@code writtenOffset <= nextOffset}. */
+    private long nextOffset;
+
+    /** Another replica must deliver the offsets from {@link #nextOffset} up to this one. */
+    private long damagedToOffset;
+
+    private boolean differs;
+
+    /** The work that follows a step. */
+    public enum Next {
+        /** Call {@link #copy}. */
+        COPY,
+        /** Fetch the {@link #wanted} offsets, and call {@link #fill}. */
+        FILL,
+        /** The same from another replica, since the terms do not allow this one's batches. */
+        TERMS_BROKEN,
+        /** The same from another replica, since this one's batches have other epochs or borders than the log's. */
+        OTHER_HISTORY,
+        /** The segment is complete. */
+        SWAP,
+        /** The log's later state is wrong too, so it must be cut. */
+        CUT
+    }
+
+    SegmentRepair(RepairPlan plan, RepairedProducers producers) {
+        this.plan = plan;
+        this.producers = producers;
+        this.epochs = new LeaderEpochCache(plan.epochs());
+        this.old = new DamagedSegment(plan, epochs);
+        this.writtenOffset = plan.segment().baseOffset();
+        this.nextOffset = writtenOffset;
+    }
+
+    public OffsetRange wanted() {
+        return new OffsetRange(nextOffset, damagedToOffset);
+    }
+
+    public int writtenBytes() {
+        return written == null ? 0 : written.sizeBytes();
+    }
+
+    /** The end of the new segment. It lies before the old one's if lost segments have followed that. */
+    public long endOffset() {
+        return nextOffset;
+    }
+
+    /** True if the new segment may have other records than the old one had before its damage. */
+    public boolean differs() {
+        return differs;
+    }
+
+    SegmentFacts facts() {
+        return written.facts();
+    }
+
+    /** Copies some of the old segment's sound batches. */
+    public Next copy() {
+        return step(() -> {
+            if (written == null) {
+                if (!producers.begin(plan)) {
+                    return Next.CUT;
+                }
+                written = LogSegment.createCleaned(plan.newPool(), plan.folder(), writtenOffset, 0);
+            }
+            long limitBytes = (long) writtenBytes() + STEP_BYTES;
+            while (nextOffset < plan.range().toOffset()
+                    && nextOffset >= damagedToOffset
+                    && writtenBytes() < limitBytes) {
+                DamagedSegment.Piece piece = old.read(nextOffset);
+                if (piece.batches().remaining() > Integer.MAX_VALUE - writtenBytes()) {
+                    return Next.CUT;
+                }
+                take(piece);
+            }
+            return next();
+        });
+    }
+
+    private void take(DamagedSegment.Piece piece) throws IOException {
+        write(piece.batches());
+        long endOffset = plan.range().toOffset();
+        if (piece.isLast()) {
+            nextOffset = endOffset;
+        } else if (piece.damagedToOffset().isPresent() && nextOffset < endOffset) {
+            damagedToOffset = Math.clamp(piece.damagedToOffset().getAsLong(), nextOffset + 1, endOffset);
+            // No replica serves the records below the log's start.
+            nextOffset = Math.clamp(plan.range().fromOffset(), nextOffset, damagedToOffset);
+        }
+    }
+
+    /** @param batches another replica's sound batches, from the first {@link #wanted} offset on */
+    public Next fill(List<RecordBatch> batches, SourceTerms terms) {
+        return step(() -> {
+            for (int i = 0; i < batches.size() && nextOffset < damagedToOffset; i++) {
+                RecordBatch batch = batches.get(i);
+                Optional<Next> instead = batch.baseOffset() >= damagedToOffset ? passGap(terms) : add(batch, terms);
+                if (instead.isPresent()) {
+                    return instead.get();
+                }
+            }
+            return next();
+        });
+    }
+
+    private Optional<Next> passGap(SourceTerms terms) {
+        boolean isConfirmed = old.confirmsGapUpTo(damagedToOffset);
+        if (!isConfirmed && !terms.mayLack()) {
+            return Optional.of(Next.TERMS_BROKEN);
+        }
+        differs |= !isConfirmed;
+        nextOffset = damagedToOffset;
+        return Optional.empty();
+    }
+
+    private Optional<Next> add(RecordBatch batch, SourceTerms terms) throws IOException {
+        if (batch.baseOffset() < writtenOffset
+                || batch.nextOffset() > plan.range().toOffset()
+                || !hasOwnEpoch(batch)) {
+            return Optional.of(Next.OTHER_HISTORY);
+        }
+        long sizeBytes = (long) writtenBytes() + batch.sizeInBytes();
+        boolean isFull =
+                sizeBytes > Math.max(plan.config().bytes(), plan.segment().sizeBytes());
+        OffsetRange last = plan.damage().getLast();
+        boolean isRestLost = last.contains(batch.baseOffset())
+                && last.toOffset() == plan.range().toOffset();
+        if (isFull && isRestLost && writtenOffset > plan.range().fromOffset()) {
+            return Optional.of(finish());
+        }
+        if (sizeBytes > Integer.MAX_VALUE || !written.canHold(batch.lastOffset())) {
+            return Optional.of(Next.CUT);
+        }
+
+        boolean isConfirmed = old.confirms(batch);
+        if (!isConfirmed && !terms.admits(batch, nextOffset)) {
+            return Optional.of(Next.TERMS_BROKEN);
+        }
+        differs |= !isConfirmed;
+        old.pass(batch, isConfirmed);
+        write(batch.bytes());
+        return Optional.empty();
+    }
+
+    /** Two logs that have the same leader epoch at an offset have the same record there. */
+    private boolean hasOwnEpoch(RecordBatch batch) {
+        int epoch = batch.partitionLeaderEpoch();
+        return epoch == RecordBatch.NO_LEADER_EPOCH
+                || epoch == epochs.epochForOffset(batch.lastOffset()).orElse(epoch);
+    }
+
+    private void write(ByteBuffer batches) throws IOException {
+        if (!batches.hasRemaining()) {
+            return;
+        }
+        written.write(new ByteBuffer[] {batches.duplicate()}, 1);
+        for (BatchCursor cursor = new BatchCursor(batches); cursor.advance(); ) {
+            RecordBatch header = LegacyMessage.headerOf(cursor.batch());
+            int position = written.sizeBytes();
+            written.noteAppended(header, plan.config().indexIntervalBytes());
+            producers.apply(written, header, position);
+            writtenOffset = header.nextOffset();
+        }
+        nextOffset = Math.max(nextOffset, writtenOffset);
+    }
+
+    private Next next() throws IOException {
+        if (nextOffset < damagedToOffset) {
+            return Next.FILL;
+        }
+        return nextOffset < plan.range().toOffset() ? Next.COPY : finish();
+    }
+
+    private Next finish() throws IOException {
+        written.finish();
+        return producers.fitLog(plan, nextOffset) ? Next.SWAP : Next.CUT;
+    }
+
+    private Next step(LogGuard.Step<Next> work) {
+        try {
+            Next next = work.run();
+            if (written != null) {
+                written.force();
+            }
+            return next;
+        } catch (IOException refused) {
+
+            throw StorageFailure.of(
+                    plan.folder().toAbsolutePath().getParent(),
+                    "repairing " + plan.folder().getFileName(),
+                    refused);
+        } finally {
+            old.close();
+            if (written != null) {
+                written.close();
+            }
+        }
+    }
+}
