@@ -285,7 +285,7 @@ groups:
         annotations:
           summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged, and not repaired yet"
           description: >-
-            Consumers may wait at the damage. A repair needs the other replicas in sync, and room for a copy of the log.
+            Consumers may wait at the damage. A repair needs another replica that runs, and room for one segment.
             The broker's console and its log name the partitions. See "Damaged records" in docs/recovery.md.
 
       - alert: OttlaReplicasAside

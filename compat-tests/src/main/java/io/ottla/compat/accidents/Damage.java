@@ -85,7 +85,7 @@ final class Damage {
             told.add(committed == null ? -1 : committed.offset());
             return transact(nodes);
         });
-        nodes.operator().finds("broker-down", 1, "replica-damaged");
+        nodes.operator().finds("broker-down", 1);
         nodes.start(1);
         return told.equals(Set.of(LAST_COMMIT)) ? time : Optional.empty();
     }

@@ -117,7 +117,7 @@ final class RepairedProducers {
     /** The source's compaction may have removed the first records of a transaction. */
     private boolean fit(Map<Long, Long> known, Map<Long, Long> actual, RepairPlan plan) {
         boolean hasGaps = recordCount < plan.range().toOffset() - plan.segment().baseOffset();
-        return hasGaps && !mayHaveMissedBatches
+        return (hasGaps && !mayHaveMissedBatches)
                 ? actual.keySet().stream().allMatch(id -> known.getOrDefault(id, Long.MAX_VALUE) <= actual.get(id))
                 : known.equals(actual);
     }

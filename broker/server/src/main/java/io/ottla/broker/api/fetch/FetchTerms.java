@@ -49,8 +49,9 @@ record FetchTerms(
 
     /** Tells if the client may read a topic. A replica needs a right to the cluster instead. */
     boolean mayRead(String topic) {
+        boolean isReplica = fromFollower() || isForRepair();
         return access.isUnlimited()
-                || (fromFollower() || isForRepair()
+                || (isReplica
                         ? access.may(Operation.CLUSTER_ACTION)
                         : access.may(Operation.READ, ResourceKind.TOPIC, topic));
     }

@@ -113,7 +113,7 @@ final class HelpTexts {
             entry(
                     "replicas_aside",
                     "Replicas on this broker that are out of sync: under repair, stale, or on a full or too slow disk"),
-            entry("replica_repairs_total", "Damaged replicas that were copied again, and are back in sync"),
+            entry("replica_repairs_total", "Damaged or stale replicas that have got their records again"),
             entry("scrub_bytes_total", "Bytes of logs that were checked for damage in the background"),
             entry("scrub_rounds_total", "Completed checks of all logs in the background"),
             entry("logs_unsure", "Logs that may have lost their end in a crash, and are not back in sync"),

@@ -14,6 +14,9 @@ record Runbook(SimulatedCluster cluster) {
     /** Replicas that are all damaged take turns, with growing pauses. */
     static final int REPAIR_PATIENCE_MS = 600_000;
 
+    /** Damage that lasts longer waits for a cut. */
+    static final int RANGE_REPAIR_MS = 15_000;
+
     private static final String GIVES_UP = "unclean.leader.election.enable";
     private static final String MINIMUM = "min.insync.replicas";
 

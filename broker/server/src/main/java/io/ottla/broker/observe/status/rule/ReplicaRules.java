@@ -86,7 +86,7 @@ final class ReplicaRules {
                         + damagedTargets(state, partitions.getFirst()).getFirst()
                         + " is damaged, so the move could delete the last good copy.")
                 .remedy(
-                        "Start the partition's other brokers, and make room for a second copy. The repair and the move then end"
+                        "Start the partition's other brokers, and make room for one more segment. The repair and the move then end"
                                 + " by themselves. If all replicas are damaged, see " + Kind.REPLICA_DAMAGED.manual()
                                 + ".");
     }

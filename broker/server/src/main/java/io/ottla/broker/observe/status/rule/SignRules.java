@@ -107,8 +107,9 @@ record SignRules(int brokerId, Sign sign) {
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
                 .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
-                .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy."
-                        + " If the topic has too few replicas for that, lower that setting until the repair is done.");
+                .remedy(
+                        "Start the partition's other brokers, and make room for one more segment. If a Work line shows a copy that"
+                                + " waits for other replicas, lower min.insync.replicas until it is done.");
     }
 
     private Finding damagedAlone() {
