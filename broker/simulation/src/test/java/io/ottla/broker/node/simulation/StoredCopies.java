@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ final class StoredCopies {
 
     /** The batches that have left the log, but are still on some disk. */
     private final List<KnownBatches> salvageable = new ArrayList<>();
+
+    /** By node, the batches that its last fault has left. Some may be only in the journal until a start has applied that. */
+    private final Map<Integer, Set<Long>> leftByFault = new TreeMap<>();
 
     StoredCopies(CommittedRecords records) {
         this.records = records;
@@ -87,6 +91,7 @@ final class StoredCopies {
                 .orElse(Long.MAX_VALUE);
         long holeOffset = holeOffset(host, before);
         accepted.shake(host, before);
+        leftByFault.put(host.id, on(host));
         for (OffsetAndEpoch place : before) {
             if (place.offset() >= Math.min(holeOffset, takenOffset)) {
                 accepted.harm(host, place, place.offset() >= holeOffset ? Harm.DAMAGE : harm);
@@ -171,6 +176,11 @@ final class StoredCopies {
         for (SimulatedHost host : files.replicas()) {
             if (!missing.isEmpty()) {
                 missing.removeAll(on(host));
+                if (accepted.isShaken(host)
+                        && records.logOn(host).isEmpty()
+                        && !host.journalFiles().isEmpty()) {
+                    missing.removeAll(leftByFault.getOrDefault(host.id, Set.of()));
+                }
             }
         }
         if (!missing.isEmpty()) {
