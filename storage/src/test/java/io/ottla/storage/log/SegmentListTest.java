@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.ottla.storage.disk.AtomicFile;
@@ -105,6 +106,24 @@ class SegmentListTest {
         lose(0, bed);
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 1));
+    }
+
+    @Test
+    void aLossThatOnlyIndexFilesShowOutlivesAnInterruptedStart() throws IOException {
+        boolean hasCrashed = true;
+        for (int step = 1; hasCrashed; step++) {
+            LogTestBed bed = withFourSegments(1);
+            SimulatedDisk disk = bed.simulatedDisk().afterKill();
+            bed.disk = disk;
+            disk.delete(bed.folder.resolve(OwnFiles.LIST));
+            disk.delete(bed.folder.resolve(SegmentFileName.of(1, SegmentFileName.Kind.LOG)));
+            disk.crashIn(disk.operations() + step);
+            hasCrashed = catchThrowable(() -> damageOf(bed)) != null && disk.isDead();
+
+            bed.disk = disk.afterKill();
+
+            assertThat(damageOf(bed)).as("step %d", step).containsExactly(new OffsetRange(1, 2));
+        }
     }
 
     @Test

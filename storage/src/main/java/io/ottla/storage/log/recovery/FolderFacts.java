@@ -92,14 +92,21 @@ record FolderFacts(
 
     /**
      * Replaces a list that a power failure has taken from a compacted log, whose gaps show no loss. The open log would
-     * write it without an fsync, and one power failure often follows another.
+     * write it without an fsync, and one power failure often follows another. The new list takes over the losses that index files have shown.
      */
     void replaceLostList(Disk disk, Segments segments) throws IOException {
         boolean isNeeded = hasOtherReplicas
                 && segments.count() > 1
                 && request.config().cleanup().compacts();
-        if (isNeeded && list.isEmpty() && !request.cleanShutdown()) {
-            list.storeAnew(segments, disk, request.folder());
+        if (isNeeded
+                && list.isEmpty()
+                && (!request.cleanShutdown() || !files.witnesses().isEmpty())) {
+            list.storeAnew(segments, files.vanished(), disk, request.folder());
+        }
+        for (SegmentFileName index : files.witnesses()) {
+            if (!segments.hasOneAt(index.baseOffset())) {
+                disk.delete(request.folder().resolve(index.toString()));
+            }
         }
     }
 

@@ -40,9 +40,17 @@ final class LeftoverFiles {
     private final Disk disk;
     private final Path folder;
     private final NavigableSet<Long> orphaned = new TreeSet<>();
+    private final List<SegmentFileName> witnesses = new ArrayList<>();
 
-    /** @param vanished the base offsets of index files whose segment is gone, although no broker was deleting it */
-    record Remains(List<SegmentFileName> names, List<CutFile> cutFiles, NavigableSet<Long> vanished) {}
+    /**
+     * @param vanished the base offsets of index files whose segment is gone, although no broker was deleting it
+     * @param witnesses those of these files that lie within the log. The caller deletes them once it has noted the loss
+     */
+    record Remains(
+            List<SegmentFileName> names,
+            List<CutFile> cutFiles,
+            NavigableSet<Long> vanished,
+            List<SegmentFileName> witnesses) {}
 
     LeftoverFiles(Disk disk, Path folder) {
         this.disk = disk;
@@ -73,7 +81,7 @@ final class LeftoverFiles {
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
         }
-        return new Remains(kept, List.copyOf(cutFiles), orphaned);
+        return new Remains(kept, List.copyOf(cutFiles), orphaned, witnesses);
     }
 
     private void clearReplacements(List<SegmentFileName> found) throws IOException {
@@ -143,7 +151,12 @@ final class LeftoverFiles {
         for (SegmentFileName name : found) {
             if (name.kind().isIndex() && !logs.contains(name.baseOffset())) {
                 orphaned.add(name.baseOffset());
-                delete(name);
+                boolean isWithinLog = logs.lower(name.baseOffset()) != null && logs.higher(name.baseOffset()) != null;
+                if (isWithinLog && !deleted.contains(SegmentFileName.of(name.baseOffset(), Kind.LOG) + ".deleted")) {
+                    witnesses.add(name);
+                } else {
+                    delete(name);
+                }
             } else {
                 kept.add(name);
             }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 
 /**
@@ -99,8 +100,10 @@ public record SegmentList(NavigableMap<Long, Integer> sizes, NavigableMap<Long, 
     }
 
     /** Fills an empty list, and forces it to disk. */
-    public void storeAnew(Segments segments, Disk disk, Path folder) throws IOException {
+    public void storeAnew(Segments segments, NavigableSet<Long> lost, Disk disk, Path folder) throws IOException {
         of(segments).lines().forEach(this::apply);
+        lost.subSet(segments.first().baseOffset(), segments.active().baseOffset())
+                .forEach(offset -> sizes.put(offset, LOST_BYTES));
         store(disk, folder);
     }
 
