@@ -13,7 +13,8 @@ import javax.management.ObjectName;
  * Buffers outside the heap that only a garbage collection frees. Any thread may use this class.
  *
  * <p>Java starts that collection when direct memory reaches its limit, which by default is as large as the heap. This
- * class starts it earlier in two cases: if the container has no room for so much, and if {@code -XX:+DisableExplicitGC}
+ * class starts it earlier in three cases: if much has piled up beside a small heap, whose collection is quick; if the
+ * container has no room for so much; and if {@code -XX:+DisableExplicitGC}
  * keeps Java from it. Java's limit stays as it is, so a rare huge batch can use the room of a heap that is not full.
  */
 public final class DirectMemory {
@@ -26,7 +27,14 @@ public final class DirectMemory {
     /** Nodes that allocate less never load Java's management classes for this. */
     private static final long UNCHECKED_BYTES = 16L << 20;
 
+    /** Direct memory may grow by this much and the size of the used heap before it causes a collection. */
+    private static final long GROWTH_BYTES = 64L << 20;
+
+    private static final long SMALL_HEAP_BYTES = 192L << 20;
+
     private static final AtomicLong BYTES_SINCE_COLLECTION = new AtomicLong();
+    /** The least direct memory that was seen in use since the last collection. */
+    private static final AtomicLong LEAST_USED_BYTES = new AtomicLong(Long.MAX_VALUE);
 
     private DirectMemory() {}
 
@@ -43,16 +51,16 @@ public final class DirectMemory {
 
     public static ByteBuffer allocate(int size) {
         if (BYTES_SINCE_COLLECTION.addAndGet(size) > UNCHECKED_BYTES) {
-            Collector.IF_NEEDED.ifPresent(collector -> collector.makeRoomFor(size));
+            Collector.OF_JVM.ifPresent(collector -> collector.makeRoomFor(size));
         }
         return ByteBuffer.allocateDirect(size);
     }
 
-    /** Collects garbage when direct memory exceeds {@code maxBytes}. */
+    /** Collects garbage when direct memory exceeds {@code maxBytes}, or has grown much. */
     private record Collector(BufferPoolMXBean pool, long maxBytes, boolean isExplicitGcOff) {
-        static final Optional<Collector> IF_NEEDED = ifNeeded();
+        static final Optional<Collector> OF_JVM = ofJvm();
 
-        private static Optional<Collector> ifNeeded() {
+        private static Optional<Collector> ofJvm() {
             boolean isOff = option("DisableExplicitGC").equals(Optional.of("true"));
             long limitOfJava = option("MaxDirectMemorySize")
                     .map(Long::parseLong)
@@ -61,9 +69,9 @@ public final class DirectMemory {
             // Without Java's own collection, half must stay free for the buffers of the network.
             long maxBytes = Math.min(budgetBytes(limitOfJava), isOff ? limitOfJava / 2 : limitOfJava);
             return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                    .filter(pool -> maxBytes < limitOfJava && pool.getName().equals("direct"))
+                    .filter(pool -> pool.getName().equals("direct"))
                     .findFirst()
-                    .map(pool -> new Collector(pool, maxBytes, isOff));
+                    .map(pool -> new Collector(pool, maxBytes < limitOfJava ? maxBytes : Long.MAX_VALUE, isOff));
         }
 
         private static Optional<String> option(String name) {
@@ -77,11 +85,16 @@ public final class DirectMemory {
 
         void makeRoomFor(int size) {
             long sinceBytes = BYTES_SINCE_COLLECTION.get();
+            long usedBytes = pool.getMemoryUsed();
+            long grownBytes = Math.min(sinceBytes, usedBytes - LEAST_USED_BYTES.accumulateAndGet(usedBytes, Math::min));
+            long heapBytes =
+                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
             // Buffers in use may fill the memory. The least distance keeps them from causing a collection each time.
-            if (sinceBytes > maxBytes / 4
-                    && pool.getMemoryUsed() + size > maxBytes
-                    && BYTES_SINCE_COLLECTION.compareAndSet(sinceBytes, size)) {
+            boolean isFull = sinceBytes > maxBytes / 4 && usedBytes + size > maxBytes;
+            boolean hasPiledUp = heapBytes < SMALL_HEAP_BYTES && grownBytes > GROWTH_BYTES + heapBytes;
+            if ((isFull || hasPiledUp) && BYTES_SINCE_COLLECTION.compareAndSet(sinceBytes, size)) {
                 collect();
+                LEAST_USED_BYTES.set(Long.MAX_VALUE);
             }
         }
 

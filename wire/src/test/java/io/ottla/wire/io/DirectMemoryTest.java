@@ -57,6 +57,11 @@ class DirectMemoryTest {
     }
 
     @Test
+    void garbageIsFreedLongBeforeTheLimitOfJava() throws Exception {
+        assertThat(peakMib("-XX:MaxDirectMemorySize=1g", 2, 300)).isLessThan(400);
+    }
+
+    @Test
     void oneBufferMayExceedThatRoom() throws Exception {
         assertThat(peakMib("-Dottla.memory.limit=" + (256 << 20), 150, 2)).isEqualTo(150);
     }

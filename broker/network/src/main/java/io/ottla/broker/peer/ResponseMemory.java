@@ -12,12 +12,17 @@ final class ResponseMemory {
     /** Smaller responses get a buffer each, on the heap. */
     static final int BYTES_MIN = 16 << 10;
 
-    /** Larger responses are rare, so no memory is kept for them. */
-    static final int BYTES_MAX = 4 << 20;
+    /** Larger responses are rare, so no memory is kept for them. A follower that catches up gets about 10 MiB at once. */
+    static final int BYTES_MAX = 16 << 20;
+    /** A larger buffer is given up after {@link #SMALLER_RESPONSES_MAX} responses in a row that do not need it. */
+    private static final int LASTING_BYTES_MAX = 4 << 20;
+
+    static final int SMALLER_RESPONSES_MAX = 64;
 
     private ByteBuffer last;
     private boolean isReused;
     private boolean isFree;
+    private int smallerResponses;
 
     /** Lets new responses overwrite the last one. Call this only when nothing reads it any more. */
     void free() {
@@ -37,6 +42,14 @@ final class ResponseMemory {
     ByteBuffer take(int size) {
         if (!isFree) {
             // The earlier response may be in use for long, and a later call of free does not mean it.
+            drop();
+        }
+        if (last != null && last.capacity() > LASTING_BYTES_MAX && size <= LASTING_BYTES_MAX) {
+            smallerResponses++;
+        } else {
+            smallerResponses = 0;
+        }
+        if (smallerResponses == SMALLER_RESPONSES_MAX) {
             drop();
         }
         if (!isReused || size < BYTES_MIN || size > BYTES_MAX) {

@@ -67,6 +67,22 @@ class ResponseMemoryTest {
     }
 
     @Test
+    void aFollowerReusesItsMemoryUntilItHasCaughtUp() throws Exception {
+        frames.free();
+        ByteBuffer first = receive(10 << 20, 1);
+        frames.free();
+        receive(10 << 20, 2);
+        assertThat(first.get(0)).isEqualTo((byte) 2);
+
+        frames.free();
+        for (int i = 0; i < ResponseMemory.SMALLER_RESPONSES_MAX; i++) {
+            receive(100, 3);
+        }
+        receive(BYTES, 4);
+        assertThat(first.get(0)).isEqualTo((byte) 2);
+    }
+
+    @Test
     void anEndedConnectionKeepsNoMemory() throws Exception {
         frames.free();
         ByteBuffer first = receive(BYTES, 1);
