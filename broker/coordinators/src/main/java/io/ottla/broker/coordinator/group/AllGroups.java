@@ -10,12 +10,14 @@ import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds groups by their ids, in all parts. A client may commit offsets for a group that nobody has joined. Such a group
@@ -76,6 +78,19 @@ final class AllGroups {
         SortedSet<String> ids = new TreeSet<>(offsets.groupIds());
         parts.forEach(part -> ids.addAll(part.groupIds()));
         return ids;
+    }
+
+    /** The first {@code count} ids from {@code firstId} on. */
+    List<String> groupIdsFrom(String firstId, int count) {
+        SortedSet<String> found = new TreeSet<>();
+        Stream.concat(offsets.groupIdViews(), parts.stream().map(GroupPart::groupIds))
+                .forEach(all -> {
+                    Iterator<String> ids = all.tailSet(firstId).iterator();
+                    for (int i = 0; i < count && ids.hasNext(); i++) {
+                        found.add(ids.next());
+                    }
+                });
+        return found.stream().limit(count).toList();
     }
 
     /** The group's current facts; empty if it does not exist. */

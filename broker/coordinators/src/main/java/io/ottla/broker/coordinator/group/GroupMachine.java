@@ -58,6 +58,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The state machine of a group coordinator, for one partition of {@code __consumer_offsets}. Each {@link GroupPart} has
@@ -69,6 +70,10 @@ import java.util.TreeMap;
 public final class GroupMachine implements TransactionalMachine<GroupCommand, GroupEvent, ApiMessage> {
     /** The first version of DescribeGroups with an error for unknown groups. Earlier versions answer "Dead". */
     private static final int FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND = 6;
+
+    private static final int GROUPS_OF_STEP = 500;
+    /** About 20,000 offsets. */
+    private static final int OFFSET_BYTES_OF_STEP = 4 << 20;
 
     private final ClassicRouter classic;
     private final OffsetSettings settings;
@@ -310,14 +315,26 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
 
     private CoordinatorDecision<GroupEvent, ApiMessage> removeOffsetsOf(GroupTimer.TopicsDeleted deletion, long nowMs) {
         Draft draft = new Draft(nowMs);
-        for (String groupId : offsets.groupIds().tailSet(deletion.fromGroupId())) {
-            if (draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
-                draft.set(new GroupTimer.TopicsDeleted(deletion.topics(), groupId), nowMs);
-                break;
-            }
-            draft.happens(removal.ofTopics(groupId, deletion.topics()));
-        }
+        visitSome(deletion.fromGroupId(), draft, groupId -> draft.happens(removal.ofTopics(groupId, deletion.topics())))
+                .ifPresent(next -> draft.set(new GroupTimer.TopicsDeleted(deletion.topics(), next), nowMs));
         return draft.nothing().divisible();
+    }
+
+    /** Does one step of a pass over all groups. Returns the group at which the next step begins. */
+    private Optional<String> visitSome(String firstId, Draft draft, Consumer<String> visitor) {
+        int visited = 0;
+        long bytes = 0;
+        for (String groupId : groups.groupIdsFrom(firstId, GROUPS_OF_STEP + 1)) {
+            if (visited == GROUPS_OF_STEP
+                    || bytes >= OFFSET_BYTES_OF_STEP
+                    || draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
+                return Optional.of(groupId);
+            }
+            visitor.accept(groupId);
+            visited++;
+            bytes += offsets.bytesOf(groupId);
+        }
+        return Optional.empty();
     }
 
     /**
@@ -326,11 +343,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
      */
     private CoordinatorDecision<GroupEvent, ApiMessage> expire(GroupTimer.Expiry timer, long nowMs, long expiryMs) {
         Draft draft = new Draft(nowMs);
-        for (String groupId : groups.groupIds().tailSet(timer.fromGroupId())) {
-            if (draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
-                draft.set(new GroupTimer.Expiry(groupId), nowMs);
-                return draft.nothing().divisible();
-            }
+        Optional<String> next = visitSome(timer.fromGroupId(), draft, groupId -> {
             GroupFacts facts = groups.facts(groupId).orElseThrow();
             OffsetRemoval.Expired expired = removal.expired(groupId, facts, surroundings.topics(), nowMs, expiryMs);
             draft.happens(expired.events());
@@ -338,8 +351,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             if (expired.nothingLeft() && facts.empty() && facts.type() != GroupType.SHARE) {
                 draft.takeOver(groups.removal(groupId));
             }
-        }
-        planExpiry(draft);
+        });
+        next.ifPresentOrElse(groupId -> draft.set(new GroupTimer.Expiry(groupId), nowMs), () -> planExpiry(draft));
         return draft.nothing().divisible();
     }
 

@@ -27,20 +27,22 @@ final class IdExpiry {
     }
 
     TimerCommand nextTimer(long nowMs) {
-        return new TimerCommand.Set(new TransactionTimer.Expiry(), nowMs + settings.expiryCheckIntervalMs());
+        return new TimerCommand.Set(new TransactionTimer.Expiry(""), nowMs + settings.expiryCheckIntervalMs());
     }
 
-    /** Decides to remove up to {@link #IDS_AT_ONCE_MAX} ids. If more have expired, the timer fires again at once. */
-    CoordinatorDecision<TransactionEvent, TransactionAnswer> removeExpired(long nowMs, long expiryMs) {
+    /** Looks at up to {@link #IDS_AT_ONCE_MAX} ids. If there are more, the timer fires again at once. */
+    CoordinatorDecision<TransactionEvent, TransactionAnswer> removeExpired(String fromId, long nowMs, long expiryMs) {
         List<TransactionEvent> expired = new ArrayList<>();
-        for (Transaction transaction : book.all()) {
-            if (!isExpired(transaction, expiryMs)) {
-                continue;
+        int visited = 0;
+        for (Transaction transaction : book.from(fromId)) {
+            String id = transaction.transactionalId();
+            if (visited == IDS_AT_ONCE_MAX) {
+                return decision(expired, new TimerCommand.Set(new TransactionTimer.Expiry(id), nowMs));
             }
-            if (expired.size() == IDS_AT_ONCE_MAX) {
-                return decision(expired, new TimerCommand.Set(new TransactionTimer.Expiry(), nowMs));
+            visited++;
+            if (isExpired(transaction, expiryMs)) {
+                expired.add(new TransactionEvent.Expired(id));
             }
-            expired.add(new TransactionEvent.Expired(transaction.transactionalId()));
         }
         return decision(expired, nextTimer(nowMs));
     }

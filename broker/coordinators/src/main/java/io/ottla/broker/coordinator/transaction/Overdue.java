@@ -39,7 +39,7 @@ final class Overdue {
     CoordinatorDecision<TransactionEvent, TransactionAnswer> orderAborts(long nowMs) {
         List<TransactionEvent> events = new ArrayList<>();
         List<TimerCommand> timers = new ArrayList<>();
-        for (Transaction transaction : book.all()) {
+        for (Transaction transaction : book.unfinished()) {
             if (transaction.state() == TransactionState.ONGOING
                     && book.startedMs(transaction, nowMs).isEmpty()) {
                 // The clock was set back. The transaction now begins in the future, so its timeout restarts.

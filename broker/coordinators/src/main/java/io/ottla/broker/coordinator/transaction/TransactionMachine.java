@@ -94,7 +94,7 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
         List<TimerCommand> timers = new ArrayList<>(List.of(overdue.nextTimer(nowMs), expiry.nextTimer(nowMs)));
         List<Effect> effects = new ArrayList<>();
         long round = book.nextRound();
-        for (Transaction transaction : book.all()) {
+        for (Transaction transaction : book.unfinished()) {
             if (transaction.state().isPreparing()) {
                 Completion.Request request = completion.request(transaction, transaction.partitions(), round, nowMs);
                 events.add(request.event());
@@ -115,7 +115,7 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
         return switch ((TransactionTimer) timer) {
             case TransactionTimer.Overdue any -> overdue.orderAborts(nowMs);
             case TransactionTimer.AbortOverdue one -> overdue.abort(one.transactionalId(), nowMs);
-            case TransactionTimer.Expiry any -> expiry.removeExpired(nowMs, expiryMs);
+            case TransactionTimer.Expiry step -> expiry.removeExpired(step.fromId(), nowMs, expiryMs);
             case TransactionTimer.WaitTimeout wait -> waiting.giveUp(wait);
             case TransactionTimer.RepeatMarkers again ->
                 book.find(again.transactionalId())

@@ -14,8 +14,8 @@ sealed interface TransactionTimer extends TimerCommand.Key {
      */
     record AbortOverdue(String transactionalId) implements TransactionTimer {}
 
-    /** Removes transactional ids that were not used for a long time. */
-    record Expiry() implements TransactionTimer {}
+    /** Removes transactional ids that were not used for a long time, from {@code fromId} on. */
+    record Expiry(String fromId) implements TransactionTimer {}
 
     /** Sends a transaction's marker again to the partitions that have not confirmed it. */
     record RepeatMarkers(String transactionalId) implements TransactionTimer {}

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the offsets of groups without members, and the answers about unknown groups. */
 class OffsetRulesTest {
@@ -82,6 +84,23 @@ class OffsetRulesTest {
                 .map(group -> group.groupId() + " " + group.groupState() + " " + group.groupType())
                 .toList()
                 .toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {600, 6_000})
+    void expiryLooksAtFewGroupsInAStepAndAReplayKeepsNothingOfThem(int groups) {
+        for (int i = 0; i < groups; i++) {
+            committed(commit(7, "").groupId("group " + (10_000 + i)));
+        }
+
+        assertThat(run.machine
+                        .due(new GroupTimer.Expiry(GroupTimer.FIRST_GROUP), run.nowMs)
+                        .timers())
+                .containsExactly(new TimerCommand.Set(new GroupTimer.Expiry("group 10500"), run.nowMs));
+
+        run.setClock(MachineRun.RETENTION_MS);
+        run.advance(MachineRun.RETENTION_CHECK_MS);
+        assertThat(run.replayed().heapBytes()).isZero();
     }
 
     @Test

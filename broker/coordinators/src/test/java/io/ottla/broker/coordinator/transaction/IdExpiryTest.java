@@ -6,6 +6,7 @@ import static io.ottla.broker.coordinator.transaction.CoordinatorRun.OLD;
 import static io.ottla.broker.coordinator.transaction.CoordinatorRun.P0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
 import io.ottla.broker.coordinator.transaction.state.TransactionState;
 import io.ottla.wire.api.ErrorCode;
@@ -13,6 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the removal of transactional ids that are no longer used.
@@ -60,6 +63,19 @@ class IdExpiryTest {
         run.end(run.ongoing(OLD), true, OLD);
         run.advance(2L * ID_EXPIRATION_MS);
         assertThat(run.state()).isEqualTo(TransactionState.PREPARE_COMMIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {600, 6_000})
+    void aStepLooksAtFewIdsHoweverManyStay(int ids) {
+        for (int i = 0; i < ids; i++) {
+            run.ask(new TransactionCommand.InitialiseProducer(
+                    "id " + (10_000 + i), 1_000, Optional.empty(), OptionalLong.empty()));
+        }
+
+        assertThat(run.machine.due(new TransactionTimer.Expiry(""), 0).timers())
+                .containsExactly(new TimerCommand.Set(new TransactionTimer.Expiry("id 10500"), 0));
+        assertThat(run.machine.book().unfinished()).isEmpty();
     }
 
     @Test

@@ -25,9 +25,9 @@ import io.ottla.wire.message.HeartbeatRequest;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.LeaveGroupRequest;
 import io.ottla.wire.message.SyncGroupRequest;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * The classic groups of a coordinator. Passes each request, timer and event to the class that handles it. Owned by the
@@ -57,8 +57,8 @@ public final class ClassicPart implements GroupPart, ClassicRequests {
     }
 
     @Override
-    public Collection<String> groupIds() {
-        return groups.all().stream().map(ClassicGroup::groupId).toList();
+    public SortedSet<String> groupIds() {
+        return groups.ids();
     }
 
     private ClassicGroup group(String groupId) {

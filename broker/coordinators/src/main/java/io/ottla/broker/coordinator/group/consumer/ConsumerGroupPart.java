@@ -41,9 +41,9 @@ import io.ottla.wire.message.LeaveGroupRequest;
 import io.ottla.wire.message.SyncGroupRequest;
 import io.ottla.wire.record.group.ConsumerGroupCurrentMemberAssignmentKey;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -112,8 +112,8 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
     }
 
     @Override
-    public Collection<String> groupIds() {
-        return groups.all().stream().map(ConsumerGroup::groupId).toList();
+    public SortedSet<String> groupIds() {
+        return groups.ids();
     }
 
     private ConsumerGroup group(String groupId) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The committed offsets of all groups, and those pending in open transactions. Owned by one group coordinator.
@@ -25,9 +26,9 @@ public final class OffsetBook {
     /** An offset in a transaction is in three trees, and has its own copies of the names. */
     private static final int PENDING_BYTES = 600;
 
-    private final Map<String, NavigableMap<String, NavigableMap<Integer, Placed>>> byGroup = new TreeMap<>();
+    private final NavigableMap<String, NavigableMap<String, NavigableMap<Integer, Placed>>> byGroup = new TreeMap<>();
     private final Map<Long, Map<PartitionOfGroup, Placed>> pendingByProducer = new TreeMap<>();
-    private final Map<String, Map<PartitionOfGroup, Set<Long>>> producersByGroup = new HashMap<>();
+    private final NavigableMap<String, Map<PartitionOfGroup, Set<Long>>> producersByGroup = new TreeMap<>();
     private final Map<String, Long> bytesByGroup = new HashMap<>();
     private long heapBytes;
     private long placesGiven;
@@ -66,6 +67,12 @@ public final class OffsetBook {
         SortedSet<String> ids = new TreeSet<>(byGroup.keySet());
         ids.addAll(producersByGroup.keySet());
         return ids;
+    }
+
+    /** The same as {@link #groupIds}, as views that may overlap. */
+    public Stream<SortedSet<String>> groupIdViews() {
+        return Stream.of(byGroup.navigableKeySet(), producersByGroup.navigableKeySet())
+                .map(Collections::unmodifiableSortedSet);
     }
 
     /** Tells if a group has committed or pending offsets. */

@@ -4,17 +4,17 @@ import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** The groups of one protocol, such as classic or consumer. Owned by a {@code GroupMachine}. */
 public interface GroupPart {
 
     boolean has(String groupId);
 
-    /** The ids of all groups, in an order that is the same on each run. */
-    Collection<String> groupIds();
+    /** A view of the ids of all groups. */
+    SortedSet<String> groupIds();
 
     GroupFacts facts(String groupId);
 

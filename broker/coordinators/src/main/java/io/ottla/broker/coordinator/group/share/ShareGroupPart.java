@@ -21,8 +21,8 @@ import io.ottla.wire.message.DeleteShareGroupOffsetsRequest;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
 import io.ottla.wire.message.ShareGroupDescribeRequest;
 import io.ottla.wire.message.ShareGroupHeartbeatRequest;
-import java.util.Collection;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * The share groups of a coordinator. Passes each request, timer and event to the class that handles it. To the APIs for
@@ -51,8 +51,8 @@ public final class ShareGroupPart implements GroupPart {
     }
 
     @Override
-    public Collection<String> groupIds() {
-        return groups.all().stream().map(ShareGroup::groupId).toList();
+    public SortedSet<String> groupIds() {
+        return groups.ids();
     }
 
     private ShareGroup group(String groupId) {

@@ -17,8 +17,9 @@ import io.ottla.wire.record.group.ShareGroupTargetAssignmentMetadataKey;
 import io.ottla.wire.record.group.ShareGroupTargetAssignmentMetadataValue;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -28,7 +29,7 @@ import java.util.TreeMap;
  * and a tombstone for an unknown one is ignored.
  */
 final class ShareGroups {
-    private final SortedMap<String, ShareGroup> groups = new TreeMap<>();
+    private final NavigableMap<String, ShareGroup> groups = new TreeMap<>();
 
     /** A group has begun or ended a job. */
     record JobChanged(String groupId, Optional<StateJob> job) implements GroupEvent.Volatile {}
@@ -43,6 +44,10 @@ final class ShareGroups {
     /** All groups, sorted by id. */
     Collection<ShareGroup> all() {
         return Collections.unmodifiableCollection(groups.values());
+    }
+
+    public SortedSet<String> ids() {
+        return Collections.unmodifiableSortedSet(groups.navigableKeySet());
     }
 
     /** Applies an event if it concerns share groups, and ignores it otherwise. */

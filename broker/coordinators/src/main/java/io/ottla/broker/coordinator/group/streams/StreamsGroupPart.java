@@ -23,9 +23,9 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.StreamsGroupDescribeRequest;
 import io.ottla.wire.message.StreamsGroupDescribeResponse;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** The streams groups of a coordinator. Passes each request, timer and event to the class that handles it. Owned by the {@code GroupMachine}. */
 public final class StreamsGroupPart implements GroupPart {
@@ -50,8 +50,8 @@ public final class StreamsGroupPart implements GroupPart {
     }
 
     @Override
-    public Collection<String> groupIds() {
-        return groups.all().stream().map(StreamsGroup::groupId).toList();
+    public SortedSet<String> groupIds() {
+        return groups.ids();
     }
 
     private StreamsGroup group(String groupId) {

@@ -17,7 +17,10 @@ import java.util.TreeSet;
  * machine, {@code TransactionMachine}. Only {@link #apply} changes the book.
  */
 public final class TransactionBook {
-    private final Map<String, Transaction> transactions = new TreeMap<>();
+    private final SortedMap<String, Transaction> transactions = new TreeMap<>();
+    /** Those of {@link #transactions} that are not at rest. */
+    private final Map<String, Transaction> unfinished = new TreeMap<>();
+
     private final Map<String, Markers> markers = new TreeMap<>();
 
     /** When each restarted timeout began, by transactional id. Timeouts restart only after the clock was set back. */
@@ -66,6 +69,17 @@ public final class TransactionBook {
 
     public Collection<Transaction> all() {
         return Collections.unmodifiableCollection(transactions.values());
+    }
+
+    /** All from this transactional id on, in the order of their ids. */
+    public Collection<Transaction> from(String transactionalId) {
+        return Collections.unmodifiableCollection(
+                transactions.tailMap(transactionalId).values());
+    }
+
+    /** The transactions that are open or being completed. They are few, however many ids there are. */
+    public Collection<Transaction> unfinished() {
+        return Collections.unmodifiableCollection(unfinished.values());
     }
 
     /** The cluster's {@link TransactionVersion}. */
@@ -162,6 +176,7 @@ public final class TransactionBook {
             case TransactionEvent.Expired expired -> {
                 heapBytes -= bytesOf(expired.transactionalId());
                 transactions.remove(expired.transactionalId());
+                unfinished.remove(expired.transactionalId());
                 markers.remove(expired.transactionalId());
             }
             case TransactionEvent.MarkersRequested requested -> {
@@ -191,6 +206,11 @@ public final class TransactionBook {
     private void change(Transaction now) {
         heapBytes += now.heapBytes() - bytesOf(now.transactionalId());
         transactions.put(now.transactionalId(), now);
+        if (now.state().isAtRest()) {
+            unfinished.remove(now.transactionalId());
+        } else {
+            unfinished.put(now.transactionalId(), now);
+        }
         if (now.state() != TransactionState.ONGOING) {
             countedFromMs.remove(now.transactionalId());
         }

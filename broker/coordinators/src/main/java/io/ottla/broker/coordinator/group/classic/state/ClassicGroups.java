@@ -9,7 +9,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class ClassicGroups {
     private static final Logger LOG = LoggerFactory.getLogger(ClassicGroups.class);
 
-    private final Map<String, ClassicGroup> groups = new LinkedHashMap<>();
+    private final NavigableMap<String, ClassicGroup> groups = new TreeMap<>();
     private long heapBytes;
 
     public Optional<ClassicGroup> find(String groupId) {
@@ -27,6 +30,10 @@ public final class ClassicGroups {
     /** All groups, in the order in which they were added here. */
     public Collection<ClassicGroup> all() {
         return Collections.unmodifiableCollection(groups.values());
+    }
+
+    public SortedSet<String> ids() {
+        return Collections.unmodifiableSortedSet(groups.navigableKeySet());
     }
 
     /** The heap that all groups take. */

@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -84,6 +85,10 @@ public final class ConsumerGroups {
     /** All groups, sorted by id. */
     public Collection<ConsumerGroup> all() {
         return Collections.unmodifiableCollection(groups.values());
+    }
+
+    public SortedSet<String> ids() {
+        return Collections.unmodifiableSortedSet(groups.navigableKeySet());
     }
 
     /** The cluster's topics in the newest image. */

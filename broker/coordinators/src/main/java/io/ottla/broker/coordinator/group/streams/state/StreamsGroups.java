@@ -19,8 +19,9 @@ import io.ottla.wire.record.group.StreamsGroupTopologyKey;
 import io.ottla.wire.record.group.StreamsGroupTopologyValue;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  * <p>After compaction, any record may be the first of its group or member, and then creates it.
  */
 public final class StreamsGroups {
-    private final SortedMap<String, StreamsGroup> groups = new TreeMap<>();
+    private final NavigableMap<String, StreamsGroup> groups = new TreeMap<>();
 
     public Optional<StreamsGroup> find(String groupId) {
         return Optional.ofNullable(groups.get(groupId));
@@ -38,6 +39,10 @@ public final class StreamsGroups {
     /** All groups, sorted by id. */
     public Collection<StreamsGroup> all() {
         return Collections.unmodifiableCollection(groups.values());
+    }
+
+    public SortedSet<String> ids() {
+        return Collections.unmodifiableSortedSet(groups.navigableKeySet());
     }
 
     /** Applies an event if it concerns streams groups, and ignores it otherwise. */
