@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.ClusterHealth;
 import io.ottla.broker.cli.move.ClusterSurvey;
+import io.ottla.broker.cli.move.HeapCheck;
 import io.ottla.broker.cli.move.MoveReport;
 import io.ottla.broker.cli.move.NodeCheck;
 import io.ottla.broker.cli.move.StoreCheck;
@@ -71,7 +72,10 @@ final class MoveCheckProgram extends ClientCommand {
                         .ofReplicasOn(settings.node().nodeId());
                 String clusterId = String.valueOf(cluster.metadata().clusterId());
                 report.add(new StoreCheck(settings, clusterId, tiered).findings());
+                report.add(new HeapCheck(security, cluster).findings(Optional.of(settings)));
             }
+        } else {
+            report.add(new HeapCheck(security, cluster).findings(Optional.empty()));
         }
         output.text(report.lines());
         output.json(report::toJson);

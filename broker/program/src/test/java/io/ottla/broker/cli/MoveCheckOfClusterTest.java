@@ -26,7 +26,8 @@ class MoveCheckOfClusterTest {
                         .all()
                         .get();
                 Await.until(() -> admin.listTopics().names().get().size() == 2);
-                assertThat(MoveCheckRun.expecting(0, first)).contains("Brokers: 3.", "No obstacle");
+                assertThat(MoveCheckRun.expecting(0, first))
+                        .contains("Brokers: 3.", "needs a heap of 64 MB", "No obstacle");
 
                 cluster.stop(3);
                 Await.until(() -> admin.describeCluster().nodes().get().size() == 2);

@@ -52,6 +52,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     private final InputStream in;
     private final LongAdder answerBytes;
     private final Map<ApiKey, VersionRange> offered = new EnumMap<>(ApiKey.class);
+    private int keptBytesMax = Integer.MAX_VALUE;
 
     /** Puts TLS around a connected socket, if the listener has it. */
     @FunctionalInterface
@@ -159,6 +160,11 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         }
     }
 
+    /** From now on, a larger answer ends in a {@link SkippedAnswerException}. */
+    public void skipAnswersAbove(long bytes) {
+        keptBytesMax = (int) Math.min(bytes, ANSWER_BYTES_MAX);
+    }
+
     /** Sends each request to this broker, whatever the id. */
     @Override
     public ApiMessage send(int brokerId, Call call) throws IOException {
@@ -184,6 +190,10 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         // Some servers answer a wrong request with a page that has no head.
         if (size == HTTP || size >> 24 == '<') {
             throw new NoBrokerException();
+        }
+        if (size > keptBytesMax) {
+            in.skipNBytes(size);
+            throw new SkippedAnswerException(api, size);
         }
         if (size < 0 || size > ANSWER_BYTES_MAX) {
             throw new IOException("a broker's answer to " + api.apiName() + " cannot have " + size + " bytes");

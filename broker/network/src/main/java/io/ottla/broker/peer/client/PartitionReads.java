@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Asks the leaders of partitions for offsets and batches, like a consumer without a group. */
@@ -124,6 +125,22 @@ public final class PartitionReads {
         var answer = brokers.ask(source.leader(), request, DescribeProducersResponse.class);
         var found = answer.topics().getFirst().partitions().getFirst();
         return Reply.of(found, found.errorCode(), found.errorMessage());
+    }
+
+    /** Counts the producers of some replicas of a broker. A list that the broker has shortened counts as an error. */
+    public static List<Reply<Integer>> producerCounts(
+            BrokerCalls brokers, int brokerId, Collection<TopicPartition> replicas) throws IOException {
+        BiFunction<String, List<Integer>, DescribeProducersRequest.TopicRequest> topic = (name, own) ->
+                new DescribeProducersRequest.TopicRequest().name(name).partitionIndexes(own);
+        var request = new DescribeProducersRequest().topics(Parts.byTopic(replicas, TopicPartition::partition, topic));
+        return brokers.ask(brokerId, request, DescribeProducersResponse.class).topics().stream()
+                .flatMap(each -> each.partitions().stream())
+                .map(found -> found.errorCode() == 0
+                                && found.errorMessage() != null
+                                && !found.errorMessage().isEmpty()
+                        ? Reply.of(0, ErrorCode.MESSAGE_TOO_LARGE.code(), found.errorMessage())
+                        : Reply.of(found.activeProducers().size(), found.errorCode(), found.errorMessage()))
+                .toList();
     }
 
     public static Map<TopicPartition, Reply<Long>> offsetsIn(ListOffsetsResponse answer) {

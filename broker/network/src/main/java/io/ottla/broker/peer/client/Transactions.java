@@ -40,6 +40,13 @@ public final class Transactions {
         return Reply.of(ids.toList(), listed.errorCode(), null);
     }
 
+    /** Returns all transactional ids that the user may describe. */
+    public static Reply<List<String>> ids(BrokerCalls brokers, int coordinator) throws IOException {
+        var listed = brokers.ask(coordinator, new ListTransactionsRequest(), ListTransactionsResponse.class);
+        var ids = listed.transactionStates().stream().map(ListTransactionsResponse.TransactionState::transactionalId);
+        return Reply.of(ids.toList(), listed.errorCode(), null);
+    }
+
     /** Returns the open transactions that the user may describe. */
     public static Reply<List<Open>> open(BrokerCalls brokers, int coordinator) throws IOException {
         var listed = brokers.ask(
