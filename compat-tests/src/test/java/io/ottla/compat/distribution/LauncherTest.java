@@ -45,6 +45,24 @@ class LauncherTest {
         assertThat(version.exitCode()).as(version.toString()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', Serial",
+        "768m, '', Serial",
+        "1g, '', G1",
+        "'', -Xmx2G, G1",
+        "2g, -Xmx256m, Serial",
+        "2g, -XX:+UseSerialGC, Serial",
+        "2g, -XX:+UseParallelGC, Parallel",
+        "'', -XX:MaxRAM=4g -XX:MaxRAMPercentage=50, G1",
+        "'', -XX:MaxRAM=1g -XX:MaxRAMPercentage=50, Serial"
+    })
+    void theCollectorFitsTheHeapUnlessTheUserNamesOne(String heap, String options, String collector) {
+        ToolResult version = launch(List.of("OTTLA_HEAP=" + heap, "OTTLA_OPTS=-Xlog:gc " + options), "--version");
+
+        assertThat(version.text()).as(version.toString()).contains("Using " + collector);
+    }
+
     @Test
     void helpNeedsNeitherJavaNorABuild() {
         ToolResult help = launch("OTTLA_JAVA_HOME=/none", "--help");

@@ -18,15 +18,20 @@ public interface ObjectBody {
     default void beforePart(long bytes) throws IOException {}
 
     static ObjectBody of(byte[] content) {
+        return of(ByteBuffer.wrap(content));
+    }
+
+    /** The bytes up to the buffer's limit. */
+    static ObjectBody of(ByteBuffer content) {
         return new ObjectBody() {
             @Override
             public long sizeBytes() {
-                return content.length;
+                return content.limit();
             }
 
             @Override
             public void read(long position, ByteBuffer target) {
-                target.put(content, Math.toIntExact(position), target.remaining());
+                target.put(content.slice(Math.toIntExact(position), target.remaining()));
             }
         };
     }

@@ -12,8 +12,8 @@ final class ProducerExpiry {
     private static final int GROWTH_MIN = 256;
     /** Less than one step can remove. */
     private static final int GROWTH_MAX = 4_096;
-    /** While the node has room, a copy keeps so many producers that have expired only by the clock. */
-    private static final int COPIED_MAX = 20_000;
+    /** While the node has room, a copy or a snapshot keeps so many producers that have expired only by the clock. */
+    private static final int LATEST_MAX = 20_000;
 
     private final ProducerMap producers;
     private ExpiredProducers expired = ExpiredProducers.NONE;
@@ -67,7 +67,17 @@ final class ProducerExpiry {
      */
     void thinOutCopy(ProducerSettings settings, long endOffset, long batchMs, long nowMs, boolean isCrowded) {
         if (isDue(batchMs, settings, nowMs)) {
-            thinOut(settings, endOffset, isCrowded || producers.size() > COPIED_MAX ? nowMs : batchMs);
+            thinOut(settings, endOffset, isCrowded || producers.size() > LATEST_MAX ? nowMs : batchMs);
+        }
+    }
+
+    /** Thins out a large snapshot, whose expired producers would take the budget until the first periodic check. */
+    void thinOutSnapshot(ProducerSettings settings, long endOffset, long nowMs) {
+        if (producers.size() > LATEST_MAX) {
+            producers.removeIf(
+                    page -> isDue(page.oldestTimestampMs, settings, nowMs),
+                    state -> state.lastOffset() < endOffset - LATEST_MAX && expire(state, settings, nowMs),
+                    Integer.MAX_VALUE);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.storage.producer;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.wire.io.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ public record ProducerSnapshot(List<Entry> entries, ExpiredProducers expired) {
 
     /** The content of the file. */
     public ByteBuffer encode() {
-        ByteBuffer file = ByteBuffer.allocate(Math.toIntExact(sizeBytes()));
+        ByteBuffer file = Bytes.allocate(Math.toIntExact(sizeBytes()));
         write((position, piece) -> file.put((int) position, piece, 0, piece.limit()));
         return file;
     }

@@ -375,8 +375,9 @@ public final class ProducerStateTable {
         count();
     }
 
-    /** Gives back the memory that a replay has needed. */
-    public void endReplay() {
+    /** Gives back the memory that a replay and its snapshot have needed. */
+    public void endReplay(long nowMs) {
+        expiry.thinOutSnapshot(settings, endOffset, nowMs);
         producers.pack();
         count();
     }

@@ -2,6 +2,7 @@ package io.ottla.storage.remote;
 
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ReadRoom;
+import io.ottla.wire.io.Bytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,12 +49,11 @@ public final class JoinedIndexes {
     }
 
     static ObjectBody join(RemoteSegment segment, byte[] manifest, Map<IndexKind, ByteBuffer> files) {
-        ByteBuffer joined =
-                ByteBuffer.allocate(Math.toIntExact(sizeBytes(segment))).putInt(crc(ByteBuffer.wrap(manifest)));
+        ByteBuffer joined = Bytes.allocate(Math.toIntExact(sizeBytes(segment))).putInt(crc(ByteBuffer.wrap(manifest)));
         for (IndexKind kind : IndexKind.values()) {
             joined.putInt(crc(files.get(kind))).put(files.get(kind).duplicate());
         }
-        return ObjectBody.of(joined.array());
+        return ObjectBody.of(joined);
     }
 
     /** Downloads one file. Empty if its checksum is wrong. */

@@ -58,6 +58,16 @@ class ManyProducersTest {
     }
 
     @Test
+    void aStartKeepsOnlyTheLatestOfALargeExpiredSnapshot() {
+        assertThat(copy(AppendOrigin.CLIENT, 30_000, 0)).isEqualTo(30_000);
+
+        bed.restart();
+
+        assertThat(bed.log.producers().producerCount()).isEqualTo(20_000);
+        assertThat(bed.stage(firstBatch(10_000, DAY_MS))).isInstanceOf(StageResult.Duplicate.class);
+    }
+
+    @Test
     void aNewLeaderRecognisesRetriesWithOldTimestamps() {
         copy(AppendOrigin.REPLICATION, 5_000, 1);
 

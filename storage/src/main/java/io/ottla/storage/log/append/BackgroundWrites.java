@@ -38,6 +38,11 @@ public final class BackgroundWrites {
         return writer.isRollNext();
     }
 
+    /** True if a roll is due whose snapshot takes long on any disk. */
+    public boolean awaitsLongRoll() {
+        return writer.awaitsLongRoll();
+    }
+
     /** True if a staged batch lies in its sender's buffer, which must stay unchanged. */
     public boolean borrowsBuffers() {
         return writer.staged().borrowsBuffers();

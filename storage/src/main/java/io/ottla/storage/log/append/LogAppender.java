@@ -192,7 +192,7 @@ public final class LogAppender implements LogGuard.Staging {
 
     /** A roll after a gap cannot wait, since readers would find a segment that begins after the log's end. */
     private void rollBefore(long firstOffset, long nowMs) throws IOException {
-        if (writer.defers() && firstOffset == stagedEndOffset) {
+        if ((writer.defers() || writer.hasManyProducers()) && firstOffset == stagedEndOffset) {
             writer.rollLater(firstOffset, nowMs);
         } else {
             writer.write();

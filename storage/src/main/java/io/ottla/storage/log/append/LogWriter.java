@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class LogWriter {
+    /** A snapshot of more producers takes so long that the log's owner should not write it. */
+    private static final int QUICK_PRODUCERS_MAX = 50_000;
+
     private final LogState log;
     private final LogFlusher flusher;
     private List<DueRoll> dueRolls = List.of();
@@ -68,7 +71,15 @@ public final class LogWriter {
 
     /** True if the next write may be left to another thread. Markers and rolls then wait for their turn, as batches do. */
     boolean defers() {
-        return defers;
+        return defers || awaitsLongRoll();
+    }
+
+    boolean hasManyProducers() {
+        return log.producers.producerCount() > QUICK_PRODUCERS_MAX;
+    }
+
+    boolean awaitsLongRoll() {
+        return !dueRolls.isEmpty() && hasManyProducers();
     }
 
     void defer() {

@@ -167,6 +167,6 @@ final class ProducerRecovery {
         }
         producers.advanceTo(logEndOffset);
         producers.logStartAdvanced(firstOffset);
-        producers.endReplay();
+        producers.endReplay(request.nowMs());
     }
 }

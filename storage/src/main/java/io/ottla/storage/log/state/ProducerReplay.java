@@ -64,7 +64,7 @@ public final class ProducerReplay implements BatchVisitor {
         }
         producers.advanceTo(endOffset);
         producers.logStartAdvanced(logStartOffset);
-        producers.endReplay();
+        producers.endReplay(nowMs);
     }
 
     @Override

@@ -79,6 +79,8 @@ public final class PartitionWrites {
             if (partition.log().logEndOffset() > endOffset) {
                 paces.compareSyncs(partition, turn);
             }
+        } else if (partition.log().writes().awaitsLongRoll()) {
+            writeInBackground(partition);
         } else {
             long bytes = partition.log().writes().stagedBytes();
             long beganMs = disks.nowMs();

@@ -13,6 +13,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * DescribeProducers, version 0 (KIP-664): lists the producers that a partition remembers, to find transactions that
@@ -37,22 +39,28 @@ import java.util.Optional;
  */
 public final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest, DescribeProducersResponse> {
     private static final long NO_TRANSACTION = -1;
+    /** An answer lists one producer for so many bytes of the heap, and takes about a fifth of them. */
+    private static final int HEAP_BYTES_PER_LISTED = 800;
 
     private final Partitions partitions;
-    private final PartitionQuery<TopicPartition, PartitionResponse> query;
+    private final long listedMax;
 
     public DescribeProducersHandler(Partitions partitions) {
-        this.partitions = partitions;
-        this.query = new PartitionQuery<>(
-                partitions,
-                name -> name,
-                (partition, name, turn) -> describe(partition),
-                DescribeProducersHandler::failed);
+        this(partitions, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LISTED);
     }
 
-    private static PartitionResponse describe(Partition partition) {
+    DescribeProducersHandler(Partitions partitions, long listedMax) {
+        this.partitions = partitions;
+        this.listedMax = listedMax;
+    }
+
+    /** @param room how many more producers the answer may list. Those with an open transaction are always listed */
+    private static PartitionResponse describe(Partition partition, AtomicLong room) {
+        ProducerStateTable table = partition.log().producers();
+        int count = table.producerCount();
+        boolean fits = room.getAndUpdate(left -> left >= count ? left - count : left) >= count;
         List<ProducerState> producers = new ArrayList<>();
-        for (ProducerView producer : partition.log().producers().producers()) {
+        for (ProducerView producer : fits ? table.producers() : table.inTransaction()) {
             producers.add(new ProducerState()
                     .producerId(producer.producerId())
                     .producerEpoch(producer.producerEpoch())
@@ -61,7 +69,10 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                     .coordinatorEpoch(producer.coordinatorEpoch())
                     .currentTxnStartOffset(producer.transactionFirstOffset().orElse(NO_TRANSACTION)));
         }
-        return new PartitionResponse().activeProducers(producers);
+        return new PartitionResponse()
+                .activeProducers(producers)
+                .errorMessage(
+                        fits ? null : "Of " + count + " producers, only those with an open transaction are listed");
     }
 
     private PartitionResponse watchClients(Partition partition, TopicPartition name, ShardTurn turn) {
@@ -105,9 +116,12 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         }
         boolean wantsClients =
                 items.size() == 1 && request.unknownTaggedFields().equals(ClientTraffic.WANTED);
-        PartitionQuery<TopicPartition, PartitionResponse> asked = wantsClients
-                ? new PartitionQuery<>(partitions, name -> name, this::watchClients, DescribeProducersHandler::failed)
-                : query;
+        AtomicLong room = new AtomicLong(listedMax);
+        PartitionQuery<TopicPartition, PartitionResponse> asked = new PartitionQuery<>(
+                partitions,
+                name -> name,
+                wantsClients ? this::watchClients : (partition, name, turn) -> describe(partition, room),
+                DescribeProducersHandler::failed);
         asked.start(items, answers -> responder.send(response(request, answers)), responder::fail);
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DescribeProducersTest {
     private final SimulatedBroker broker = SimulatedBroker.start(2);
     private final Requests requests = new Requests(broker);
-    private final DescribeProducersHandler handler = new DescribeProducersHandler(broker.service.partitions());
+    private final DescribeProducersHandler handler = new DescribeProducersHandler(broker.service.partitions(), 2);
 
     @Test
     void theProducersOfAPartitionAreListed() {
@@ -52,6 +52,22 @@ class DescribeProducersTest {
         assertThat(answer.activeProducers())
                 .singleElement()
                 .satisfies(producer -> assertThat(producer.producerId()).isEqualTo(9));
+    }
+
+    @Test
+    void anAnswerWithoutRoomForAllProducersSaysSo() {
+        broker.createTopic("topic", 1);
+        for (int id = 0; id < 3; id++) {
+            requests.append(
+                    "topic",
+                    0,
+                    Records.records(Records.builder(broker.nowMs(), "a").producer(id, (short) 0, 0)));
+        }
+
+        PartitionResponse answer = describe("topic");
+
+        assertThat(answer.activeProducers()).isEmpty();
+        assertThat(answer.errorMessage()).startsWith("Of 3 producers");
     }
 
     @Test
