@@ -1,6 +1,7 @@
 package io.ottla.broker.peer;
 
 import io.ottla.wire.io.Bytes;
+import io.ottla.wire.io.HeapGarbage;
 import java.nio.ByteBuffer;
 
 /**
@@ -80,6 +81,9 @@ final class ResponseFrames {
         size = sizeBytes.getInt(0);
         if (size < Integer.BYTES || size > bytesMax) {
             throw new BadSizeException(size);
+        }
+        if (size > BEGINNING_BYTES_MAX / 2) {
+            HeapGarbage.collectIfGrown();
         }
         ByteBuffer reused = memory.take(size);
         body = reused == null ? Bytes.allocate(Math.min(size, BEGINNING_BYTES_MAX)) : reused;
