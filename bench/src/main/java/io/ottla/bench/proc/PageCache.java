@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Removes files from the kernel's page cache, so that the next read comes from the disk. */
@@ -16,20 +15,34 @@ public final class PageCache {
      * lacks the system call. Works without root.
      */
     public static void evict(Path folder) throws IOException, InterruptedException {
-        evict(folder, file -> file.toString().endsWith(".log"));
-    }
-
-    /** Does the same for the chosen files. */
-    public static void evict(Path folder, Predicate<Path> chosen) throws IOException, InterruptedException {
         List<Path> logs;
         try (Stream<Path> files = Files.walk(folder)) {
-            logs = files.filter(chosen).toList();
+            logs = files.filter(file -> file.toString().endsWith(".log")).toList();
         }
         // Without this, other writes and pending deletions would keep the disk busy.
         flush(folder);
         for (Path log : logs) {
             run("dd", "of=" + log, "oflag=nocache", "conv=notrunc,fdatasync", "count=0", "status=none");
         }
+    }
+
+    /** Like {@link #evict}, for all files of a folder that no program uses. */
+    public static void evictAll(Path folder) throws IOException, InterruptedException {
+        flush(folder);
+        run(
+                "find",
+                folder.toString(),
+                "-type",
+                "f",
+                "-size",
+                "+0",
+                "-exec",
+                "dd",
+                "if={}",
+                "iflag=nocache",
+                "count=0",
+                "status=none",
+                ";");
     }
 
     /** Writes all changes of the folder's file system to the disk. */

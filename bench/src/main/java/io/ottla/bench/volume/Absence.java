@@ -76,6 +76,7 @@ final class Absence {
             nodes.pass(time.dividedBy(2));
             compact();
         }
+        nodes.configure(topic, "segment.ms", Duration.ofDays(7).toMillis());
         report.note("missed records", Unit.BYTES, missedBytes);
     }
 

@@ -47,7 +47,7 @@ final class AgedNodes implements AutoCloseable {
     static final List<Integer> IDS = List.of(1, 2, 3);
     static final String NEEDS = "needs root, ip, nft, mkfs.ext4 and libfaketime";
 
-    /** Only the cases move leaders, no offset expires, and timers are short. */
+    /** Only the cases move leaders, no offset expires, and compaction and retention look for work often. */
     private static final Map<String, String> SETTINGS = Map.of(
             "min.insync.replicas", "2",
             "auto.leader.rebalance.enable", "false",
@@ -56,8 +56,7 @@ final class AgedNodes implements AutoCloseable {
             "offsets.retention.minutes", Long.toString(2 * AgedLog.AGE.toMinutes()),
             "log.cleaner.backoff.ms", "1000",
             "log.initial.task.delay.ms", "0",
-            "log.retention.check.interval.ms", "2000",
-            "log.segment.delete.delay.ms", "1000");
+            "log.retention.check.interval.ms", "2000");
 
     private final AgedTopics topics;
     private final Patience patience;

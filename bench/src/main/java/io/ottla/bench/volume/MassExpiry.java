@@ -26,6 +26,7 @@ record MassExpiry(AgedNodes nodes, Report report) implements Trial {
     private long expire(int segments) throws IOException, InterruptedException {
         AgedTopic topic = nodes.topics().ofSegments(segments);
         nodes.add(List.of(topic));
+        nodes.configure(topic, "file.delete.delay.ms", 1_000);
         // The nodes have just started. They load their groups, and compile the way of a write.
         try (Probe warmUp = new Probe(nodes, nodes.topics().events().partitions())) {
             Thread.sleep(QUIET.multipliedBy(2));

@@ -68,7 +68,7 @@ record ReplicaFiles(Path folder) {
     /** True if a batch begins at this offset, and has the right CRC. */
     boolean hasSoundBatch(long baseOffset) throws IOException {
         for (Path segment : segments().reversed()) {
-            if (Long.parseLong(segment.getFileName().toString().replace(".log", "")) <= baseOffset) {
+            if (baseOffset(segment) <= baseOffset) {
                 return StreamSupport.stream(read(segment).batches().spliterator(), false)
                         .anyMatch(batch -> batch.baseOffset() == baseOffset && batch.isValid());
             }
@@ -76,7 +76,17 @@ record ReplicaFiles(Path folder) {
         return false;
     }
 
-    /** Tells that without listing a large folder whole. */
+    /** True if the closed segments before this offset are at least as large as those after it. */
+    boolean isHalfClean(long cleanedOffset) throws IOException {
+        return segments().reversed().stream()
+                        .skip(1)
+                        .mapToLong(file -> (baseOffset(file) < cleanedOffset ? 1 : -1)
+                                * file.toFile().length())
+                        .sum()
+                >= 0;
+    }
+
+    /** Counts the files only as far as needed, since the folder may be huge. */
     boolean hasMoreFilesThan(int count) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.skip(count).findAny().isPresent();
@@ -85,6 +95,10 @@ record ReplicaFiles(Path folder) {
 
     private List<Path> segments() throws IOException {
         return new StoredLog(folder).segments();
+    }
+
+    private static long baseOffset(Path segment) {
+        return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
     }
 
     private static MemoryRecords read(Path segment) throws IOException {

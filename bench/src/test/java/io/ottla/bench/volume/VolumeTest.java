@@ -12,6 +12,7 @@ import io.ottla.testkit.aged.Content;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -37,6 +38,17 @@ class VolumeTest {
     @BeforeAll
     static void needsRoot() throws IOException {
         assumeTrue(AgedNodes.arePossible(), AgedNodes.NEEDS);
+    }
+
+    /** The other cases need gigabytes, beside which fixed costs are small. */
+    @Test
+    void aNodeReturnsAfterThreeDaysAndAfterAMonth() throws Exception {
+        Report report = new Report(TargetKind.OTTLA, System.out);
+        try (AgedNodes nodes = new AgedNodes(TargetKind.OTTLA, folder, topics, patience)) {
+            new VolumeRun(nodes, report).run(List.of(Case.THREE_DAYS_AWAY, Case.MONTH_AWAY));
+        }
+
+        assertThat(report.missed()).as("the missed goals in " + folder).isEmpty();
     }
 
     @Test
