@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  * next start deletes what a stop leaves. Owned by the {@link KeeperThread}.
  */
 final class DeletionSteps {
-    static final int STEP_FILES = 1_000;
+    private static final int STEP_FILES = 1_000;
+
+    /** A disk that discards freed blocks at once takes milliseconds for each file. So a step ends after about 50 ms. */
+    private static final int FILES_PER_MS = 20;
 
     /** A large file counts as one more for each of these, since the kernel has to free its pages and blocks. */
     private static final int BYTES_PER_FILE = 256 << 10;
@@ -60,7 +63,9 @@ final class DeletionSteps {
     private void advance(RunningDeletion running) {
         try {
             if (!running.isDone()) {
-                filesSincePause += 1 + running.next() / BYTES_PER_FILE;
+                long beganMs = keeper.nowMs();
+                long files = 1 + running.next() / BYTES_PER_FILE;
+                filesSincePause += Math.max(files, (keeper.nowMs() - beganMs) * FILES_PER_MS);
                 waiting.addFirst(running);
             }
         } catch (Shortage shortage) {

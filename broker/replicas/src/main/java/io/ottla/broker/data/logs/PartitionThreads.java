@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -87,7 +88,11 @@ public final class PartitionThreads implements RunningDiskThreads {
 
             @Override
             public void later(long delayMs, Runnable task) {
-                var unused = keeper.schedule(() -> logged(task), delayMs, TimeUnit.MILLISECONDS);
+                try {
+                    var unused = keeper.schedule(() -> logged(task), delayMs, TimeUnit.MILLISECONDS);
+                } catch (RejectedExecutionException stopped) {
+                    LOG.debug("Dropped a delayed task, since the broker stops");
+                }
             }
 
             @Override
