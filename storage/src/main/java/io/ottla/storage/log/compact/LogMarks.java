@@ -26,23 +26,23 @@ public final class LogMarks {
     public CompactionMarks get() {
         long ownOffset = compactor.cleanedOffset().orElse(0);
         return new CompactionMarks(
-                log.marks.removed().offset(),
-                Math.max(log.marks.cleaned().offset(), ownOffset <= log.logEndOffset() ? ownOffset : 0));
+                log.marks().removed().offset(),
+                Math.max(log.marks().cleaned().offset(), ownOffset <= log.logEndOffset() ? ownOffset : 0));
     }
 
     /** Notes that the log gets records from one that may lack tombstones or markers below {@code offset}. */
     public void raiseRemoved(long offset) {
-        if (offset > log.marks.removed().offset()) {
+        if (offset > log.marks().removed().offset()) {
             change(() -> storeRemoved(offset));
         }
     }
 
     /** Notes that the log gets records from one that is cleaned only below {@code offset}. Its own checkpoint stays. */
     public void lowerCleaned(long offset) {
-        if (offset < log.marks.cleaned().offset()) {
+        if (offset < log.marks().cleaned().offset()) {
             change(() -> {
                 storeCleaned(offset);
-                if (log.marks.cleaned().isStored()) {
+                if (log.marks().cleaned().isStored()) {
                     log.environment.disk().forceDirectory(log.folder);
                 }
             });
@@ -53,7 +53,7 @@ public final class LogMarks {
     public void beforeCopy(long cleanedOffset) {
         long endOffset = log.logEndOffset();
         if (endOffset == log.logStartOffset()
-                && cleanedOffset > Math.max(endOffset, log.marks.cleaned().offset())) {
+                && cleanedOffset > Math.max(endOffset, log.marks().cleaned().offset())) {
             change(() -> storeCleaned(cleanedOffset));
         } else {
             lowerCleaned(Math.max(cleanedOffset, endOffset));
@@ -62,20 +62,20 @@ public final class LogMarks {
 
     /** True if a mark tells of records from {@code offset} on. */
     public boolean reachBeyond(long offset) {
-        return Math.max(log.marks.removed().offset(), log.marks.cleaned().offset()) > offset;
+        return Math.max(log.marks().removed().offset(), log.marks().cleaned().offset()) > offset;
     }
 
     /** Notes that a new leader gives the offsets from {@code offset} on to new records. */
     public void endAt(long offset) {
         lowerCleaned(offset);
-        if (offset < log.marks.removed().offset()) {
+        if (offset < log.marks().removed().offset()) {
             change(() -> storeRemoved(offset));
         }
     }
 
     /** Passes the marks on to this log's copy in another data folder. */
     public void copyTo(LogMarks copy) {
-        StoredMarks marks = log.marks;
+        StoredMarks marks = log.marks();
         if (marks.removed().isStored() || marks.removed().offset() > 0) {
             copy.change(() -> copy.storeRemoved(marks.removed().offset()));
         }
@@ -86,21 +86,21 @@ public final class LogMarks {
 
     /** Stores the mark even if it is 0, since a start would otherwise take the cleaned offset. That serves a lone log. */
     void beforeSwap(long removedOffset) throws IOException {
-        OffsetMark mark = log.marks.removed();
+        OffsetMark mark = log.marks().removed();
         long offset = Math.max(removedOffset, mark.offset());
         if (mark.isStored() || log.health.isRepairable()) {
             storeRemoved(offset);
         } else {
-            log.marks = log.marks.withRemoved(mark.inMemoryAt(offset));
+            log.noteMarks(log.marks().withRemoved(mark.inMemoryAt(offset)));
         }
     }
 
     private void storeRemoved(long offset) throws IOException {
-        log.marks = log.marks.withRemoved(move(log.marks.removed(), offset));
+        log.noteMarks(log.marks().withRemoved(move(log.marks().removed(), offset)));
     }
 
     private void storeCleaned(long offset) throws IOException {
-        log.marks = log.marks.withCleaned(move(log.marks.cleaned(), offset));
+        log.noteMarks(log.marks().withCleaned(move(log.marks().cleaned(), offset)));
     }
 
     private OffsetMark move(OffsetMark mark, long offset) throws IOException {

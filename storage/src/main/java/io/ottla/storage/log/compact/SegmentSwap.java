@@ -29,6 +29,9 @@ import java.util.stream.IntStream;
  * the replacement. This is also true for a power failure, because file systems keep the order of renames.
  */
 public final class SegmentSwap {
+    /** Replaced segments wait for their deletion only while the disk has room for this many logs of the same size. */
+    private static final int AMPLE_ROOM_LOGS = 16;
+
     private static final List<Kind> FILES =
             List.of(Kind.LOG, Kind.OFFSET_INDEX, Kind.TIME_INDEX, Kind.TRANSACTION_INDEX);
 
@@ -83,9 +86,7 @@ public final class SegmentSwap {
                 deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
             }
         }
-        log.environment
-                .deletions()
-                .add(log.logDir(), deleted, nowMs, log.config().fileDeleteDelayMs());
+        log.environment.deletions().add(log.logDir(), deleted, nowMs, deleteDelayMs(nowMs));
         rename(Stage.SWAP, Stage.LIVE);
         LogSegment replacement = new LogSegment(
                 log.environment.files(), log.folder, written, old.getLast().createdMs(), 0);
@@ -93,6 +94,13 @@ public final class SegmentSwap {
         log.noteNamesChanged();
         reader.forget();
         log.ownFiles.afterChange();
+    }
+
+    /** Many compactions fit into {@code file.delete.delay.ms}, and could fill the disk. Readers keep their files open. */
+    private long deleteDelayMs(long nowMs) {
+        return log.space.hasRoomFor(AMPLE_ROOM_LOGS * log.segments.sizeBytes(), nowMs)
+                ? log.config().fileDeleteDelayMs()
+                : 0;
     }
 
     private void rename(Stage from, Stage to) throws IOException {

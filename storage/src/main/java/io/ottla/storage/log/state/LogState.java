@@ -41,7 +41,7 @@ public final class LogState {
     public final LogEpochs epochs;
     public final LogHealth health;
     public final OwnFiles ownFiles;
-    public StoredMarks marks;
+    private StoredMarks marks;
     private List<CutFile> cutFiles;
     /** Null unless the cut files have changed since {@link #cutFiles} was built. A cut changes one for each segment. */
     private Set<CutFile> changedCutFiles;
@@ -222,6 +222,14 @@ public final class LogState {
 
     public long logEndOffset() {
         return logEndOffset;
+    }
+
+    public StoredMarks marks() {
+        return marks;
+    }
+
+    public void noteMarks(StoredMarks changed) {
+        marks = changed;
     }
 
     public long highWatermark() {

@@ -135,6 +135,23 @@ class CostOfReturnTest {
     }
 
     @Test
+    void replacedSegmentsDoNotPileUpOnATightDisk() {
+        found(0);
+        leaveAfter(10);
+        absence.compactWithoutIt();
+        partition.configure("file.delete.delay.ms", "600000");
+        cluster.host(2).disk().leaveRoomFor(SimulatedHost.VOLUME_BYTES / 10);
+        List<String> warnings = cluster.log().collectWarnings();
+
+        for (int i = 0; i < 70; i++) {
+            partition.append(old(0));
+            cluster.run(500);
+        }
+
+        assertThat(warnings).noneMatch(line -> line.contains("enlarge the disk"));
+    }
+
+    @Test
     void withRoomForOneCopyLogsTakeTurnsAndKeepTheirOldFiles() {
         found(0);
         cluster.operator().deleteTopic(KeyedWriter.TOPIC);
