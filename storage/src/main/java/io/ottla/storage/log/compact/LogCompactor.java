@@ -301,8 +301,9 @@ public final class LogCompactor {
     public void cleanAgainFrom(long offset) {
         formerCleanedOffset = everCleanedOffset();
         marks().lowerCleaned(offset);
-        if (cleanedOffset.isPresent()) {
-            cleanedOffset = OptionalLong.of(Math.min(cleanedOffset.getAsLong(), offset));
+        if (offset < cleanedOffset.orElse(0)) {
+            marks().storeUnlisted();
+            cleanedOffset = OptionalLong.of(offset);
         }
     }
 

@@ -49,6 +49,19 @@ public final class LogMarks {
         }
     }
 
+    /** The transaction indexes may lack aborted transactions below this offset, since compaction has removed their records. */
+    public long unlistedOffset() {
+        return Math.max(log.marks().onceCleaned().offset(), compactor.everCleanedOffset());
+    }
+
+    /** Stores the {@link #unlistedOffset} before the cleaner's checkpoint goes back. */
+    void storeUnlisted() {
+        change(() -> {
+            log.noteMarks(log.marks().withOnceCleaned(move(log.marks().onceCleaned(), unlistedOffset())));
+            log.environment.disk().forceDirectory(log.folder);
+        });
+    }
+
     /** Notes that the next records at the log's end come from a log with this cleaned offset. */
     public void beforeCopy(long cleanedOffset) {
         long endOffset = log.logEndOffset();

@@ -101,7 +101,12 @@ final class DamagedSegment {
 
     /** True if the file had no further batch below {@code offset}. */
     boolean confirmsGapUpTo(long offset) {
-        return next(Long.BYTES).filter(old -> old.getLong(0) == offset).isPresent();
+        return claimedOffset().filter(claimed -> claimed == offset).isPresent();
+    }
+
+    /** The base offset in the next header, which may be damaged. */
+    Optional<Long> claimedOffset() {
+        return next(Long.BYTES).map(old -> old.getLong(0));
     }
 
     /** Notes that another replica's batch has replaced damaged bytes. */

@@ -106,7 +106,7 @@ public final class LogRepairs {
     /** The terms for the batches that a replica with these marks has sent for a compacted log. */
     public SourceTerms termsFor(OffsetRange range, CompactionMarks source, boolean areInSync) {
         return SourceTerms.ofCompactedLog(
-                range, compactor.marks().get(), compactor.everCleanedOffset(), source, areInSync);
+                range, compactor.marks().get(), compactor.marks().unlistedOffset(), source, areInSync);
     }
 
     /**

@@ -47,6 +47,9 @@ public final class SegmentRepair {
     /** Another replica must deliver the offsets from {@link #nextOffset} up to this one. */
     private long damagedToOffset;
 
+    /** The offset in the header of a damaged batch after a gap. If another replica confirms that batch, the gap stays. */
+    private Optional<Long> claimedOffset = Optional.empty();
+
     private boolean differs;
 
     /** The work that follows a step. */
@@ -75,7 +78,7 @@ public final class SegmentRepair {
     }
 
     public OffsetRange wanted() {
-        return new OffsetRange(nextOffset, damagedToOffset);
+        return new OffsetRange(claimedOffset.orElse(nextOffset), damagedToOffset);
     }
 
     public int writtenBytes() {
@@ -128,12 +131,21 @@ public final class SegmentRepair {
             damagedToOffset = Math.clamp(piece.damagedToOffset().getAsLong(), nextOffset + 1, endOffset);
             // No replica serves the records below the log's start.
             nextOffset = Math.clamp(plan.range().fromOffset(), nextOffset, damagedToOffset);
+            claimedOffset = old.claimedOffset().filter(offset -> nextOffset < offset && offset < damagedToOffset);
         }
     }
 
     /** @param batches another replica's sound batches, from the first {@link #wanted} offset on */
     public Next fill(List<RecordBatch> batches, SourceTerms terms) {
         return step(() -> {
+            RecordBatch first = batches.getFirst();
+            boolean needsGap = claimedOffset
+                    .filter(offset -> offset != first.baseOffset() || !old.confirms(first))
+                    .isPresent();
+            claimedOffset = Optional.empty();
+            if (needsGap) {
+                return Next.FILL;
+            }
             for (int i = 0; i < batches.size() && nextOffset < damagedToOffset; i++) {
                 RecordBatch batch = batches.get(i);
                 Optional<Next> instead = batch.baseOffset() >= damagedToOffset ? passGap(terms) : add(batch, terms);
@@ -181,6 +193,9 @@ public final class SegmentRepair {
         differs |= !isConfirmed;
         old.pass(batch, isConfirmed);
         write(batch.bytes());
+        if (old.confirmsGapUpTo(damagedToOffset)) {
+            nextOffset = Math.max(nextOffset, damagedToOffset);
+        }
         return Optional.empty();
     }
 

@@ -54,7 +54,7 @@ final class ReplicaMove {
 
     private boolean hasDiffered;
     /**
-     * The offset up to which the log was compacted when the copy began. The copy is compacted up to there as well.
+     * The lowest cleaned offset that the log has had since the copy began. The copy is compacted up to there as well.
      * Empty if the log had never been compacted.
      */
     private OptionalLong cleanedOffset = OptionalLong.empty();
@@ -201,8 +201,10 @@ final class ReplicaMove {
     MovePlan.Next next(Partition partition) {
         truncations = partition.log().truncations();
         swaps = partition.log().compactor().swaps();
-        if (mustRestart || copiedBytes == 0) {
-            cleanedOffset = partition.log().compactor().cleanedOffset();
+        OptionalLong present = partition.log().compactor().cleanedOffset();
+        // A repair lowers the offset when it brings back old values.
+        if (mustRestart || copiedBytes == 0 || present.orElse(0) < cleanedOffset.orElse(0)) {
+            cleanedOffset = present;
         }
         return MovePlan.next(new MovePlan.Progress(
                 copiedTo,

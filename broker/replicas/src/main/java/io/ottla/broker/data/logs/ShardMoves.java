@@ -151,8 +151,9 @@ final class ShardMoves {
 
     /** Returns false when the move has failed. */
     private boolean step(ReplicaMove move, Partition partition, ShardTurn turn) {
-        if (partition.leadership().replicated() && partition.log().health().isDamaged()) {
+        if (partition.leadership().replicated() && partition.log().health().mayLackRecords()) {
             // The repair goes first. A copy that fails to read the log would take it offline, or its whole folder.
+            // One that passes a gap in doubt would lack the records that the repair brings back.
             move.job().waitFor("the repair of its log");
             tryLater(move, turn);
             return true;

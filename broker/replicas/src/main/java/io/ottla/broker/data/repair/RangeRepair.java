@@ -25,6 +25,9 @@ final class RangeRepair {
     /** A new copy may have to wait for other replicas, which may fit after their next compaction. */
     private static final long COPY_PATIENCE_MS = 600_000;
 
+    /** A follower that has just started has an old high watermark, until its leader answers. */
+    private static final long COMMIT_PATIENCE_MS = 15_000;
+
     private final Partition partition;
     private final RepairTools tools;
     private final ShardTurn turn;
@@ -38,6 +41,8 @@ final class RangeRepair {
     private int failures;
     private long dueMs = Long.MIN_VALUE;
     private long hadRoomMs;
+    /** The last time at which the log had no damage beyond its high watermark. */
+    private long committedMs;
 
     /** Until then, the log waits for the new copy that an attempt has asked for. */
     private long copyUntilMs = Long.MIN_VALUE;
@@ -61,6 +66,7 @@ final class RangeRepair {
         this.tools = tools;
         this.turn = turn;
         this.hadRoomMs = turn.steadyMs();
+        this.committedMs = turn.steadyMs();
     }
 
     Progress progress() {
@@ -76,11 +82,15 @@ final class RangeRepair {
         if (isBusy || isClosed || tools.table().online(partition.name()) != partition) {
             return;
         }
+        committedMs = isUncommitted() ? committedMs : turn.steadyMs();
         if (!partition.log().health().isDamaged() || !partition.leadership().replicated()) {
             reset();
         } else if (awaitsCopy() || hasDamagedTail()) {
             closeJob();
             progress = Progress.NEEDS_COPY;
+        } else if (isUncommitted()) {
+            closeJob();
+            progress = Progress.WAITING;
         } else if (turn.steadyMs() >= dueMs) {
             job = job == null ? partition.log().openJob(JobKind.REPAIR) : job;
             progress = prepare(partition.log());
@@ -104,8 +114,13 @@ final class RangeRepair {
     /** Records that are not committed may differ between replicas, and a file that is gone cannot be closed. */
     private boolean hasDamagedTail() {
         PartitionLog log = partition.log();
-        return log.health().damage().getFirst().toOffset() > log.highWatermark()
-                || (log.repairs().isInActiveSegment() && log.hasLostActiveFile());
+        boolean mayWait = !partition.leadership().leads() && turn.steadyMs() - committedMs < COMMIT_PATIENCE_MS;
+        return (isUncommitted() && !mayWait) || (log.repairs().isInActiveSegment() && log.hasLostActiveFile());
+    }
+
+    private boolean isUncommitted() {
+        PartitionLog log = partition.log();
+        return log.health().isDamaged() && log.health().damage().getFirst().toOffset() > log.highWatermark();
     }
 
     private Progress prepare(PartitionLog log) {

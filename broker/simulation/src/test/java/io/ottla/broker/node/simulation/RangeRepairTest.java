@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.job.JobKind;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged replicas fetch only the damaged records, and stay in sync. Node 1 leads. */
 class RangeRepairTest {
+    private static final long PRODUCER_ID = 1L << 41;
+
     private final ScriptedPartition partition = new ScriptedPartition(1);
     private final SimulatedCluster cluster = partition.cluster;
 
@@ -103,10 +106,7 @@ class RangeRepairTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aKeyStaysDeletedIfTheSourcesStillHaveItsValue(boolean isTombstoneGone) {
-        pauseCompaction(1);
-        pauseCompaction(2);
-        KeyedWriter.COMPACTED.forEach(partition::configure);
-        partition.configure("delete.retention.ms", isTombstoneGone ? "200" : "20000");
+        compactOnlyOnNode3(isTombstoneGone ? 200 : 20_000);
         deleteKey();
         compactUntilGone(isTombstoneGone ? 7 : 1, List.of(3));
         assertThat(partition.offsets(1)).contains(1L);
@@ -116,6 +116,119 @@ class RangeRepairTest {
         compactUntilGone(7, List.of(3));
 
         assertThat(partition.keys(3)).doesNotContain("deleted").isEqualTo(partition.keys(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aFlippedBitBesideAGapIsMendedFromLogsThatWereNeverCompacted(int batch) {
+        compactOnlyOnNode3(200);
+        deleteKey();
+        compactUntilGone(7, List.of(3));
+
+        partition.flip(3, 0, batch);
+
+        awaitRepairInSync(List.of(3));
+        assertThat(partition.offsets(3)).startsWith(0L, 2L);
+    }
+
+    private void compactOnlyOnNode3(int deleteRetentionMs) {
+        pauseCompaction(1);
+        pauseCompaction(2);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("delete.retention.ms", String.valueOf(deleteRetentionMs));
+    }
+
+    @Test
+    void anAbortedRecordStaysAbortedThroughTwoRepairsAndARestart() {
+        compactOnlyOnNode3(600_000);
+        partition.fill(4);
+        partition.append(
+                partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.fill(2);
+        partition.append(partition.abort(PRODUCER_ID));
+        partition.await("compaction has forgotten the transaction", () -> {
+            partition.fill(3);
+            cluster.run(1_000);
+            return partition.log(3).abortedTransactions(0, 8).isEmpty();
+        });
+        pauseCompaction(3);
+
+        for (int segment : List.of(0, 1)) {
+            partition.restart(3, () -> partition.lose(3, segment));
+            partition.awaitSound();
+        }
+
+        assertThat(partition.log(3).abortedTransactions(4, 5))
+                .hasSize(partition.offsets(3).contains(4L) ? 1 : 0);
+    }
+
+    /** Moves the log of node 3, at about one segment a second. */
+    private Path moveSlowly() {
+        partition.node(3).service().orElseThrow().jobs().throttle(JobKind.MOVE, 1_500);
+        return partition.move(3);
+    }
+
+    private void awaitMove(Path target) {
+        partition.await("the log has moved", () -> partition.log(3).folder().startsWith(target));
+    }
+
+    @Test
+    void aKeyStaysDeletedIfARepairBringsItsValueBackDuringAMove() {
+        compactOnlyOnNode3(20_000);
+        partition.fill(9);
+        deleteKey();
+        compactUntilGone(10, List.of(3));
+        Path segment = partition.segments(3).get(3);
+        Path target = moveSlowly();
+        cluster.run(500);
+
+        cluster.log().expectFindings();
+        partition.files(3).write(segment, new byte[partition.files(3).copyOf(segment).length]);
+        awaitMove(target);
+        compactUntilGone(16, List.of(3));
+
+        assertThat(partition.keys(3)).doesNotContain("deleted");
+    }
+
+    @Test
+    void aMoveLeavesOutNoSegmentWhoseLossIsStillInDoubt() {
+        partition.fill(30);
+        Path folder = partition.log(3).folder();
+        cluster.log().expectFindings();
+        partition.restart(
+                3,
+                () -> partition.files(3).in(folder).stream()
+                        .filter(file -> file.getFileName().toString().matches("0+3\\..*|segment-list"))
+                        .forEach(partition.files(3)::delete));
+        assertThat(partition.log(3).health().doubtedGaps()).isNotEmpty();
+
+        cluster.network().block(3, 1);
+        Path target = moveSlowly();
+        cluster.run(3_000);
+        cluster.network().mend();
+        awaitMove(target);
+        partition.awaitSound();
+
+        assertThat(partition.offsets(3)).isEqualTo(partition.offsets(1));
+    }
+
+    @Test
+    void aKilledFollowerWaitsForTheHighWatermarkOfASlowLeader() {
+        partition.configure("cleanup.policy", "compact");
+        partition.fill(8);
+        cluster.host(3).kill();
+        partition.flip(3, 2);
+        cluster.network().block(3, 1);
+        partition.start(3);
+        cluster.run(4_000);
+        assertThat(partition.log(3).health().damage().getFirst().toOffset())
+                .isGreaterThan(partition.log(3).highWatermark());
+
+        cluster.network().mend();
+        partition.awaitSound();
+
+        assertThat(partition.log(3).truncations()).isZero();
+        assertThat(partition.offsets(3)).isEqualTo(partition.offsets(1));
     }
 
     @Test
