@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 has lost the segment with the marker of an aborted transaction, and may not be repaired yet. */
+/** Node 1 has lost the segment with the marker of an aborted transaction, and has no room for its repair yet. */
 @Tag("full")
 class LostMarkerTest {
     private static final long PRODUCER = 7;
@@ -32,7 +32,9 @@ class LostMarkerTest {
                 .append(partition.nowMs(), abort.key(), abort.value()));
         partition.fill(8);
         partition.restart(1, () -> partition.lose(1, 1));
+        partition.blockRepairs(1);
         partition.cluster.run(1_000);
+        assertThat(partition.log(1).health().isDamaged()).isTrue();
     }
 
     @AfterEach
@@ -44,7 +46,7 @@ class LostMarkerTest {
     void theAbortedRecordIsNotServedAsCommitted() {
         assertThat(Records.batches(partition.read(1, 0).records())).noneMatch(RecordBatch::isTransactional);
 
-        partition.configure("min.insync.replicas", "2");
+        partition.cluster.host(1).disk().heal();
         partition.awaitSound();
 
         assertThat(partition.read(1, 0).abortedTransactions()).hasSize(1);
