@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param digest the sum of the checksums of all batches below {@code endOffset}
  * @param closedOffset the end of the log's closed segments
  * @param restBytes the size of those that had yet to be copied. Any compaction of them would change it
+ * @param cleanedOffset the log's cleaned offset, or 0
  */
-public record CopyCheckpoint(long endOffset, long digest, long closedOffset, long restBytes) {
+public record CopyCheckpoint(long endOffset, long digest, long closedOffset, long restBytes, long cleanedOffset) {
     private static final String FILE_NAME = "move-checkpoint";
 
     /** Empty if the file is missing or damaged. */
@@ -24,7 +25,8 @@ public record CopyCheckpoint(long endOffset, long digest, long closedOffset, lon
                 .flatMap(SealedText::parse)
                 .map(List::getFirst)
                 .map(words -> words.stream().map(Long::valueOf).toList())
-                .map(values -> new CopyCheckpoint(values.get(0), values.get(1), values.get(2), values.get(3)));
+                .map(values ->
+                        new CopyCheckpoint(values.get(0), values.get(1), values.get(2), values.get(3), values.get(4)));
     }
 
     /** True unless the log has since lost tombstones or markers that the copy lacks. */
@@ -35,11 +37,17 @@ public record CopyCheckpoint(long endOffset, long digest, long closedOffset, lon
                         && log.compactor().bytesOfSegments(endOffset, closedOffset) == restBytes);
     }
 
+    /** True unless the log was compacted further than the copy. */
+    boolean isAsCleanAs(PartitionLog log) {
+        return log.compactor().cleanedOffset().orElse(0) <= cleanedOffset;
+    }
+
     void write(Disk disk, Path folder) throws IOException {
         AtomicFile.replace(
                 disk,
                 folder.resolve(FILE_NAME),
-                SealedText.format(List.of(endOffset + " " + digest + " " + closedOffset + " " + restBytes)));
+                SealedText.format(List.of(
+                        endOffset + " " + digest + " " + closedOffset + " " + restBytes + " " + cleanedOffset)));
     }
 
     static void delete(Disk disk, Path folder) throws IOException {

@@ -70,6 +70,20 @@ public final class LogCopy {
         addedDigest = checkpoint.digest();
         copy.truncateTo(checkpoint.endOffset(), nowMs);
         deleteRemovedFiles();
+        deleteCutRecords();
+    }
+
+    /** The log still has the records that a recovery has cut off the copy. Its own cut files are copied again. */
+    private void deleteCutRecords() {
+        try {
+            for (String name : environment.disk().list(folder())) {
+                if (name.contains(CutRecords.MARK)) {
+                    environment.disk().delete(folder().resolve(name));
+                }
+            }
+        } catch (IOException refused) {
+            throw failure("changing", refused);
+        }
     }
 
     /**
@@ -78,7 +92,9 @@ public final class LogCopy {
      */
     public boolean isStartOf(PartitionLog log) {
         long lastOffset = endOffset() - 1;
-        if (copy.logStartOffset() > log.tier().localStartOffset() || !resumed.hasRestIn(log)) {
+        if (copy.logStartOffset() > log.tier().localStartOffset()
+                || !resumed.hasRestIn(log)
+                || !resumed.isAsCleanAs(log)) {
             return false;
         }
         try {
@@ -265,7 +281,11 @@ public final class LogCopy {
     public CopyCheckpoint checkpointIn(PartitionLog log) {
         long closedOffset = log.activeFile().baseOffset();
         return new CopyCheckpoint(
-                endOffset(), addedDigest, closedOffset, log.compactor().bytesOfSegments(endOffset(), closedOffset));
+                endOffset(),
+                addedDigest,
+                closedOffset,
+                log.compactor().bytesOfSegments(endOffset(), closedOffset),
+                log.compactor().cleanedOffset().orElse(0));
     }
 
     /** Syncs the copy to disk, and lets the next start go on from its end. */

@@ -16,7 +16,6 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,11 +52,8 @@ final class ReplicaMove {
     private boolean isVerifying;
 
     private boolean hasDiffered;
-    /**
-     * The lowest cleaned offset that the log has had since the copy began. The copy is compacted up to there as well.
-     * Empty if the log had never been compacted.
-     */
-    private OptionalLong cleanedOffset = OptionalLong.empty();
+    /** The log's cleaned offset at the last step. The copy is compacted at least up to there. */
+    private long cleanedOffset;
 
     private boolean begun;
 
@@ -133,10 +129,6 @@ final class ReplicaMove {
         return isVerifying && !mustRestart;
     }
 
-    OptionalLong cleanedOffset() {
-        return cleanedOffset;
-    }
-
     long copiedTo() {
         return copiedTo;
     }
@@ -192,20 +184,19 @@ final class ReplicaMove {
 
     private void begin(PartitionLog log) {
         begun = true;
+        noteStateOf(log);
+        mustRestart = copiedTo > 0 && !copy.isStartOf(log);
+    }
+
+    private void noteStateOf(PartitionLog log) {
         truncations = log.truncations();
         swaps = log.compactor().swaps();
-        mustRestart = copiedTo > 0 && !copy.isStartOf(log);
+        cleanedOffset = log.compactor().cleanedOffset().orElse(0);
     }
 
     /** Decides the next step from the current state of the log. */
     MovePlan.Next next(Partition partition) {
-        truncations = partition.log().truncations();
-        swaps = partition.log().compactor().swaps();
-        OptionalLong present = partition.log().compactor().cleanedOffset();
-        // A repair lowers the offset when it brings back old values.
-        if (mustRestart || copiedBytes == 0 || present.orElse(0) < cleanedOffset.orElse(0)) {
-            cleanedOffset = present;
-        }
+        noteStateOf(partition.log());
         return MovePlan.next(new MovePlan.Progress(
                 copiedTo,
                 durableTo,
@@ -215,10 +206,14 @@ final class ReplicaMove {
                 partition.log().isBusy()));
     }
 
-    /** True if the log was truncated since the last step was decided, or may have lost a tombstone that the copy lacks. */
+    /**
+     * True if the log was truncated or compacted further since the last step was decided, or may have lost a tombstone that
+     * the copy lacks. The copy inherits the cleaned offset, and no compaction applies the tombstones below that again.
+     */
     boolean isOutdated(Partition partition) {
         LogCompactor compactor = partition.log().compactor();
         return partition.log().truncations() != truncations
+                || compactor.cleanedOffset().orElse(0) > cleanedOffset
                 || (compactor.swaps() != swaps && compactor.marks().get().removedOffset() > copiedTo);
     }
 

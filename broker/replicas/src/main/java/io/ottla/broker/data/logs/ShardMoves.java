@@ -339,7 +339,12 @@ final class ShardMoves {
                         turn.nowMs(),
                         DroppedPages.NONE));
         return new PartitionLog(
-                partition.log().continuedIn(copy, move.swap().live(), move.cleanedOffset()),
+                partition
+                        .log()
+                        .continuedIn(
+                                copy,
+                                move.swap().live(),
+                                partition.log().compactor().cleanedOffset()),
                 partition.settings().log(),
                 table.environment());
     }

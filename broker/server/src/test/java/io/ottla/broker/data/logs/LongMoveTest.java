@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.log.partition.CopyCheckpoint;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
@@ -214,5 +215,82 @@ class LongMoveTest {
         }
         pass(60);
         assertMoved(target, batches);
+    }
+
+    /** The copy has the value, while the log counts as compacted beyond its tombstone. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aKeyThatIsDeletedDuringAMoveStaysDeletedAfterARestart(boolean resumes) {
+        create("t", 30);
+        Path target = move("t");
+        broker.setConfig("t", "cleanup.policy", "compact");
+        pass(20);
+        broker.disk.leaveRoomFor(500_000);
+        pass(2);
+        broker.holdCopies(resumes);
+        append("t", "key 0", null);
+        appendAndCompact();
+        broker.disk.limitSpace(Long.MAX_VALUE);
+        if (resumes) {
+            broker = broker.startAgain(broker.disk.afterKill(), THROTTLED);
+        }
+        awaitMove(target);
+        broker = broker.startAgain(broker.disk.afterKill(), THROTTLED);
+        appendAndCompact();
+        appendAndCompact();
+        assertThat(batches().stream().map(batch -> RecordBatch.at(batch, 0).baseOffset()))
+                .doesNotContain(0L, 30L);
+    }
+
+    private void appendAndCompact() {
+        for (int i = 0; i < 10; i++) {
+            append("t", "at " + log("t").logEndOffset(), "value");
+        }
+        pass(80);
+    }
+
+    private void awaitMove(Path target) {
+        for (int i = 0; i < 600 && !log("t").folder().startsWith(target); i++) {
+            broker.advance(100);
+        }
+        assertThat(log("t").folder().getParent()).isEqualTo(target);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatARepairHasMadeDirtyStayDirty(boolean resumes) {
+        create("t", 30);
+        broker.setConfig("t", "cleanup.policy", "compact");
+        appendAndCompact();
+        Path target = move("t");
+        pass(10);
+        if (resumes) {
+            broker = broker.startAgain(broker.disk.afterKill(), THROTTLED);
+            pass(1);
+            assertThat(broker.service.jobs().reports().getLast().doneBytes()).isGreaterThan(4L * VALUE_BYTES);
+        }
+        log("t").compactor().cleanAgainFrom(20);
+        awaitMove(target);
+        assertThat(log("t").compactor().cleanedOffset()).hasValue(20);
+    }
+
+    @Test
+    void theTornEndOfACopyDoesNotPassForRecordsThatTheLogHasLost() throws IOException {
+        create("t", 30);
+        List<ByteBuffer> batches = batches();
+        Path target = move("t");
+        pass(9);
+        Path copy = copyIn(target);
+        long storedOffset = CopyCheckpoint.read(broker.disk, copy).orElseThrow().endOffset();
+        long baseOffset = storedOffset;
+        while (!broker.disk.exists(copy.resolve("%020d.log".formatted(baseOffset)))) {
+            baseOffset--;
+        }
+        long position = (storedOffset - baseOffset) * batches.getFirst().remaining() + 500;
+        broker.disk.flipBit(copy.resolve("%020d.log".formatted(baseOffset)), 8 * position);
+        broker = broker.startAgain(broker.disk.afterKill(), THROTTLED);
+        awaitMove(target);
+        assertMoved(target, batches);
+        assertThat(broker.disk.list(log("t").folder())).noneMatch(name -> name.contains(".cut"));
     }
 }
