@@ -454,6 +454,14 @@ public final class ProducerStateTable {
         count();
     }
 
+    /** Takes the state of another table. A snapshot would lack earlier batches and unreplicated transactions. */
+    public void replaceBy(ProducerStateTable replayed) {
+        restore(new ProducerSnapshot(List.of(), replayed.expired()), replayed.endOffset);
+        producers.replaceBy(replayed.producers.all());
+        transactions.replaceBy(replayed.transactions);
+        count();
+    }
+
     // Views.
 
     /** All producers, sorted by id. */

@@ -121,6 +121,11 @@ final class TransactionTable {
         return !unreplicated.isEmpty();
     }
 
+    void replaceBy(TransactionTable other) {
+        open = new TreeMap<>(other.open);
+        unreplicated = new TreeMap<>(other.unreplicated);
+    }
+
     void clear() {
         open = Collections.emptyNavigableMap();
         unreplicated = Collections.emptyNavigableMap();

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.sim.DiskMeter;
+import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.AbortedTransaction;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,5 +67,51 @@ class LargeSegmentCostTest {
 
             assertThat(cost.readBytes()).isLessThan(20_000);
         }
+    }
+
+    @Test
+    void theReplayOfACutKeepsAllBatchesThatAProducerMayRepeat() {
+        replica.copy(batchOfProducer(0));
+        replica.addBatches(5_000);
+        replica.copy(batchOfProducer(1));
+        cutNextBatch();
+        assertThat(replica.bed.stage(batchOfProducer(0))).isInstanceOf(StageResult.Duplicate.class);
+    }
+
+    @Test
+    void theReplayOfACutKeepsTransactionsWhoseMarkersAreNotReplicated() {
+        replica.addBatches(1_000);
+        replica.abortTransaction();
+        cutNextBatch();
+        assertThat(replica.log().producers().firstUnstableOffset()).hasValue(1_000);
+    }
+
+    @Test
+    void aCutWithAWrongClockCostsLaterCutsNoProducers() {
+        long nowMs = replica.bed.nowMs;
+        replica.addBatches(1_000);
+        replica.bed.nowMs += 2 * 86_400_000;
+        cutNextBatch();
+        replica.bed.nowMs = nowMs;
+        for (int id = 100; id < 1_100; id++) {
+            replica.copy(replica.bed.builder("v").producer(id, (short) 0, 0).build());
+        }
+        int producers = replica.log().producers().producerCount();
+        cutNextBatch();
+        assertThat(replica.log().producers().producerCount()).isEqualTo(producers);
+    }
+
+    private ByteBuffer batchOfProducer(int sequence) {
+        return replica.bed.builder("v").producer(99, (short) 0, sequence).build();
+    }
+
+    private void cutNextBatch() {
+        long offset = replica.log().logEndOffset();
+        replica.addBatches(1);
+        replica.restart();
+        CutTask task = replica.log().cuts().begin(offset, CutFile.Reason.DIVERGED, replica.bed.nowMs);
+        assertThat(task.replay()).isPresent();
+        task.run(replica.bed.disk);
+        replica.log().cuts().finish(task, replica.bed.nowMs);
     }
 }

@@ -104,14 +104,12 @@ public final class LogCuts {
     public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
         cutter.appender.writeUnder(guard);
         compactor.cancel();
-        // The time makes the names unique, even if the clock was set back.
-        long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
         return guard.runRepeatable(
                 "truncating",
                 () -> plan(
                         isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset),
                         reason,
-                        cutMs));
+                        nowMs));
     }
 
     /**
@@ -144,7 +142,9 @@ public final class LogCuts {
                 floor, segment.headerBefore(offset).map(RecordBatch::nextOffset).orElse(floor));
     }
 
-    private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
+    private CutTask plan(long offset, CutFile.Reason reason, long nowMs) throws IOException {
+        // The time makes the names unique, even if the clock was set back.
+        long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
         boolean isWhole = removesAll(offset, reason);
         int committedEpoch = log.epochs
                 .at(log.highWatermark() - 1)
@@ -165,7 +165,7 @@ public final class LogCuts {
                 reason,
                 pieces,
                 coldReads.rewrites(),
-                isWhole ? Optional.empty() : ReplayTask.before(offset, log, cutMs));
+                isWhole ? Optional.empty() : ReplayTask.before(offset, log, nowMs));
     }
 
     private boolean removesAll(long offset, CutFile.Reason reason) {

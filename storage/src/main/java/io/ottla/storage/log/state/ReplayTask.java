@@ -37,7 +37,7 @@ public final class ReplayTask {
     private final long nowMs;
     private final ProducerStateTable producers;
     private final LogHealth health = new LogHealth(LogCondition.SOUND);
-    private Optional<ProducerSnapshot> found = Optional.empty();
+    private boolean isComplete;
 
     private ReplayTask(LogState log, List<LogSegment> segments, long endOffset, long nowMs) {
         this.folder = log.folder;
@@ -77,7 +77,7 @@ public final class ReplayTask {
             }
             new ProducerReplay(producers, snapshots, health)
                     .rebuildFrom(start, views, logStartOffset, endOffset, nowMs);
-            found = Optional.of(producers.snapshot());
+            isComplete = true;
         } catch (IOException | ProducerSnapshot.Corrupt | CorruptLogException unreadable) {
             LOG.info("Could not read the producers of {} in the background: {}", folder, unreadable.toString());
         } finally {
@@ -92,10 +92,10 @@ public final class ReplayTask {
                 "producers are restored at the log's end",
                 endOffset,
                 log.logEndOffset());
-        found.ifPresent(snapshot -> {
-            log.producers.restore(snapshot, endOffset);
+        if (isComplete) {
+            log.producers.replaceBy(producers);
             health.damage().forEach(range -> log.health.noteDamage(range.fromOffset(), range.toOffset()));
-        });
-        return found.isPresent();
+        }
+        return isComplete;
     }
 }
