@@ -14,6 +14,7 @@ final class NodeSettings {
             replica.lag.time.max.ms=10000
             leader.imbalance.check.interval.seconds=15
             ottla.scrub.interval.ms=60000
+            ottla.tombstone.hold.ms=10000
 
             log.roll.ms=15000
             log.retention.check.interval.ms=2000
