@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.repair.SegmentRepair.Next;
 import io.ottla.storage.log.repair.SourceTerms;
+import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** A log gets its damaged records from another replica. Each segment has a few batches. */
@@ -109,6 +112,23 @@ class SegmentRepairTest {
             assertThat(crashing.repair()).isEqualTo(Next.SWAP);
             assertWhole(crashing);
         }
+    }
+
+    @Test
+    void aTombstoneWithAnotherDeleteHorizonNeedsNoPermission() throws IOException {
+        LongFunction<ByteBuffer> tombstone = horizonMs -> new BatchBuilder()
+                .leaderEpoch(0)
+                .deleteHorizonMs(horizonMs)
+                .append(1_000, new byte[10], null)
+                .build();
+        RepairTestBed compacted = new RepairTestBed(1);
+        compacted.logs.stage(tombstone.apply(5_000), AppendOrigin.REPLICATION);
+        compacted.fill(1).terms = STRICT;
+        compacted.source.set(0, RecordBatch.at(tombstone.apply(6_000), 0));
+        flip(compacted, 0, RECORD_BIT);
+
+        assertThat(compacted.repair()).isEqualTo(Next.SWAP);
+        assertThat(compacted.batches().getFirst().deleteHorizonMs()).hasValue(6_000);
     }
 
     @Test

@@ -148,7 +148,7 @@ final class OttlaKeys {
     }
 
     static long tombstoneHoldMs(Map<String, String> given) {
-        return number(given, TOMBSTONE_HOLD_MS, "a whole number of milliseconds")
+        return number(given, TOMBSTONE_HOLD_MS, "a whole number of milliseconds, 0 or more")
                 .orElse(WEEK_MS);
     }
 

@@ -95,8 +95,18 @@ final class DamagedSegment {
         return next(batch.sizeInBytes())
                 .filter(old -> old.getInt(CRC_AT) == batch.crc()
                         || old.slice(body, bodyBytes)
-                                .equals(batch.bytes().slice().slice(body, bodyBytes)))
+                                .equals(batch.bytes().slice().slice(body, bodyBytes))
+                        || hasSameRecords(RecordBatch.at(old, 0), batch))
                 .isPresent();
+    }
+
+    /** Each replica stamps its own delete horizon on a batch, which changes the CRC and the timestamps' deltas. */
+    private static boolean hasSameRecords(RecordBatch old, RecordBatch batch) {
+        return batch.deleteHorizonMs().isPresent()
+                && old.baseOffset() == batch.baseOffset()
+                && old.lastOffsetDelta() == batch.lastOffsetDelta()
+                && old.recordCount() == batch.recordCount()
+                && old.length() == batch.length();
     }
 
     /** True if the file had no further batch below {@code offset}. */

@@ -17,6 +17,11 @@ import java.util.List;
  */
 final class RangeRepair {
     private static final Backoff PAUSES = new Backoff(500, 10_000);
+
+    /** An attempt that fails may have written a gigabyte. So the pause is longer after a long one. */
+    private static final int PAUSE_PER_WORK = 4;
+
+    private static final long PAUSE_MS_MAX = 60_000;
     private static final long NONE = -1;
 
     /** Damage stops compaction. So a compacted log that lacks room for this long would go on to fill its disk. */
@@ -153,7 +158,8 @@ final class RangeRepair {
             tools.table().touch(partition, turn);
         } else if (!log.compactor().isRunning()) {
             isBusy = true;
-            new RepairAttempt(partition, tools, turn, job, this::ended).start();
+            long begunMs = turn.steadyMs();
+            new RepairAttempt(partition, tools, turn, job, end -> ended(end, begunMs)).start();
         }
         return failures == 0 ? Progress.UNDER_WAY : Progress.WAITING;
     }
@@ -187,10 +193,13 @@ final class RangeRepair {
         });
     }
 
-    private void ended(End end) {
+    private void ended(End end, long begunMs) {
         isBusy = false;
         if (isClosed) {
             return;
+        }
+        if (failures > 0 && !(end instanceof End.Repaired)) {
+            dueMs = turn.steadyMs() + Math.min(PAUSE_PER_WORK * (turn.steadyMs() - begunMs), PAUSE_MS_MAX);
         }
         switch (end) {
             case End.Repaired repaired -> {
@@ -223,7 +232,7 @@ final class RangeRepair {
 
     private void pause(String awaited) {
         progress = Progress.WAITING;
-        dueMs = turn.steadyMs() + PAUSES.pauseMs(++failures);
+        dueMs = Math.max(dueMs, turn.steadyMs() + PAUSES.pauseMs(++failures));
         job.waitFor(awaited);
     }
 

@@ -85,7 +85,7 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
                 .distinct()
                 .toList();
         return faulty.isEmpty()
-                ? "Wait until the replicas are in sync. If this lasts, check the log, the disks and the network of "
+                ? "Wait until the replicas are in sync. If this lasts, check the log, the throttles, the disks and the network of "
                         + Words.numbered("broker", brokers) + "."
                 : "Follow the finding about " + Words.numbered("broker", faulty) + ".";
     }
