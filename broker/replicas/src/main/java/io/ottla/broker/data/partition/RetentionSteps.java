@@ -10,9 +10,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies retention to the logs of one shard. Once they have together deleted a step's worth of segments, all wait for
- * the next turn, so that requests are served in between. Owned by the shard.
+ * as long as that has taken, so that requests are served in between. Owned by the shard.
  */
 final class RetentionSteps {
+    private static final long PAUSE_MS_MAX = 200;
+
     private static final Logger LOG = LoggerFactory.getLogger(RetentionSteps.class);
 
     private final PartitionTable table;
@@ -39,7 +41,17 @@ final class RetentionSteps {
     private void pause(ShardTurn turn) {
         if (!pauses) {
             pauses = true;
-            turn.timers().at(turn.nowMs() + 1, nowMs -> goOn(turn));
+            long begunMs = turn.steadyMs();
+            // The clock is read once a turn, so only the next one knows the time of this step.
+            turn.timers().at(turn.nowMs() + 1, nowMs -> goOnAfter(turn.steadyMs() - begunMs, turn));
+        }
+    }
+
+    private void goOnAfter(long stepMs, ShardTurn turn) {
+        if (stepMs <= 1) {
+            goOn(turn);
+        } else {
+            turn.timers().at(turn.nowMs() + Math.min(stepMs, PAUSE_MS_MAX), nowMs -> goOn(turn));
         }
     }
 
