@@ -23,7 +23,7 @@ import org.slf4j.Logger;
  */
 public final class LogRetention {
     /** The most segments that one step deletes. Renaming their files takes some milliseconds. */
-    public static final int STEP_SEGMENTS = 32;
+    public static final int STEP_SEGMENTS = 64;
 
     private static final Logger LOG = Loggers.of(LogRetention.class);
 
