@@ -5,6 +5,7 @@ import io.ottla.testkit.aged.Content;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -58,16 +59,14 @@ public record AgedTopics(AgedSize size, long seed, long nowMs) {
     }
 
     private AgedTopic topic(String name, String policy, List<AgedLog> logs) {
-        return new AgedTopic(
-                name,
-                Map.of(
-                        "cleanup.policy",
-                        policy,
-                        "retention.ms",
-                        "-1",
-                        "segment.bytes",
-                        Integer.toString(size.segmentBytes())),
-                logs);
+        Map<String, String> configs = new TreeMap<>(Map.of("cleanup.policy", policy, "retention.ms", "-1"));
+        configs.put("segment.bytes", Integer.toString(size.segmentBytes()));
+        if (!name.equals(OFFSETS)) {
+            // A copy rolls by the records' timestamps. With a broker's default of seconds, each old batch would get a
+            // segment.
+            configs.put("segment.ms", Long.toString(Duration.ofDays(7).toMillis()));
+        }
+        return new AgedTopic(name, configs, logs);
     }
 
     private List<AgedLog> logs(int partitions, double share, long endMs, IntFunction<Content> contents) {
