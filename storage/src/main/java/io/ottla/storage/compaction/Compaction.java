@@ -35,6 +35,9 @@ import java.util.random.RandomGenerator;
 public final class Compaction {
     private static final int SMALLEST_BLOCK_BYTES = 4 * 1024;
 
+    /** A larger batch is copied at once. Reading it again beside another one would take twice the memory. */
+    private static final int REREAD_BYTES_MAX = 4 << 20;
+
     private final Plan plan;
     private final Tools tools;
     private final KeyHash keyHash;
@@ -331,7 +334,8 @@ public final class Compaction {
             int passedBatches = 0;
             for (; advance(source); passedBatches++) {
                 ByteBuffer remains = remainsOf(source, stillAborted);
-                if (!target.exists() && !remains.equals(source.storedBytes())) {
+                if (!target.exists()
+                        && (remains.remaining() > REREAD_BYTES_MAX || !remains.equals(source.storedBytes()))) {
                     createWith(passedBatches, file, segment, target);
                 }
                 if (target.exists()) {
@@ -362,7 +366,8 @@ public final class Compaction {
     private void createWith(int batches, DiskFile file, SegmentFacts segment, CleanedSegment target)
             throws IOException, Cancelled {
         target.create();
-        BatchSource again = source(file, segment, ByteBuffer.allocate(Math.min(block.capacity(), segment.sizeBytes())));
+        int bufferBytes = Math.max(SMALLEST_BLOCK_BYTES, Math.min(tools.bufferBytes(), segment.sizeBytes()));
+        BatchSource again = source(file, segment, ByteBuffer.allocate(bufferBytes));
         for (int i = 0; i < batches && again.advance(); i++) {
             checkCancelled();
             target.add(again.storedBytes());
