@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.TopicImage;
@@ -105,8 +106,11 @@ final class FolderStatus {
         }
     }
 
-    /** Takes the data folders offline that were removed or unmounted. */
+    /** Takes the data folders offline that were removed or unmounted, and repeats the reports that a shortage has prevented. */
     void checkPresence() {
+        for (ReplicaId replica : replicaDirs.takeUnread()) {
+            reportFolder(replica.topicId(), replica.partition());
+        }
         for (LogDir dir : dirs.online()) {
             dir.absence().ifPresent(this::takeOffline);
         }

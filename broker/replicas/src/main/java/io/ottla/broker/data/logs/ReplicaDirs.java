@@ -10,12 +10,14 @@ import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,9 @@ final class ReplicaDirs {
 
     /** The replicas whose logs wait for room to be created. */
     private final Set<ReplicaId> uncreated = new HashSet<>();
+
+    /** The replicas that are not reported yet, since a shortage has kept their folders from being read. */
+    private final Set<ReplicaId> unread = new LinkedHashSet<>();
 
     ReplicaDirs(LogDirs dirs) {
         this.dirs = dirs;
@@ -205,10 +210,20 @@ final class ReplicaDirs {
                 return byWayOf(DirectoryIds.LOST, actual);
             }
             return List.of(actual);
+        } catch (ShortageException passing) {
+            unread.add(new ReplicaId(actual.topicId(), actual.partitionId()));
+            return List.of();
         } catch (IOException unreadable) {
             LOG.error("Could not read the folder of {} in {}, so the replica stays offline", name, dir, unreadable);
             return List.of();
         }
+    }
+
+    /** Returns and forgets the replicas whose reports have to be tried again. */
+    List<ReplicaId> takeUnread() {
+        List<ReplicaId> taken = List.copyOf(unread);
+        unread.clear();
+        return taken;
     }
 
     private static List<Assignment> byWayOf(Uuid directory, Assignment actual) {

@@ -279,6 +279,19 @@ class ReplicaDirsTest {
     }
 
     @Test
+    void aReportThatLackedOpenFilesFollowsLater() {
+        Assignment actual = recordedPlace(1);
+        recordInFormerFolder(1);
+        broker.disk.limitOpenFiles(0);
+        assertThat(misplaced()).isEmpty();
+
+        broker.disk.limitOpenFiles(Integer.MAX_VALUE);
+        broker.advance(2 * PresenceWatch.ROUND_MS);
+
+        assertThat(reported).contains(actual);
+    }
+
+    @Test
     void aReplicaInAFormerFolderIsLostUnlessTheOtherIsTheOnlyTargetOfAReassignment() {
         assertThat(isLostReplica()).isFalse();
 

@@ -4,8 +4,10 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.disk.FailedSyncException;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
@@ -110,7 +112,16 @@ final class CommittedRecords {
         }
         if (firstEpoch == 0 || seemsInSync(node, partition)) {
             followRetention(partition);
-            read(node, partition);
+            try {
+                read(node, partition);
+            } catch (StorageFailure failure) {
+                // A read first undoes a failed write, whose fsync may fail. The log then goes offline, and its files
+                // are checked.
+                if (!(failure.getCause() instanceof FailedSyncException)) {
+                    throw failure;
+                }
+                return;
+            }
             accepted.flushed(node.host, Math.min(partition.log().recoveryPoint(), partition.highWatermark()));
         }
         hasHadHoles |= led.containsKey(node) && !history.lost().isEmpty();
