@@ -110,8 +110,17 @@ final class SimulatedProcess implements Machine {
             }
             cluster.metadata().see(this);
             if (threads.hasTurnedShard()) {
-                cluster.checks().see(this);
+                showToChecks();
             }
+        }
+    }
+
+    /** The checks read the logs. A read first undoes a failed write, and may so meet the crash that is due. */
+    private void showToChecks() {
+        try {
+            cluster.checks().see(this);
+        } catch (SimulatedCrash crash) {
+            fatal = crash;
         }
     }
 
