@@ -83,6 +83,11 @@ public final class LogCompactor {
                 .sum();
     }
 
+    /** True if the log is compacted, or ever was. A gap in its offsets then shows no loss. */
+    public boolean isCompacted() {
+        return log.config().cleanup().compacts() || cleanedOffset.isPresent();
+    }
+
     public boolean isRunning() {
         return running != null;
     }

@@ -69,7 +69,7 @@ public final class LogCuts {
         int index = log.health.isDamaged()
                 ? log.segments.floor(log.health.damage().getFirst().fromOffset())
                 : 0;
-        return index <= 0 || isCompacted()
+        return index <= 0 || compactor.isCompacted()
                 ? log.localStartOffset()
                 : Math.max(log.logStartOffset(), log.segments.get(index).baseOffset());
     }
@@ -79,7 +79,7 @@ public final class LogCuts {
      * the last batches of each segment. In a compacted log, a gap tells nothing.
      */
     public long firstMissingOffset() {
-        for (int i = 0; !isCompacted() && i < log.segments.count() - 1; i++) {
+        for (int i = 0; !compactor.isCompacted() && i < log.segments.count() - 1; i++) {
             long end = Math.max(log.logStartOffset(), readableEndOf(log.segments.get(i)));
             if (end < log.endOfSegment(i)) {
                 return end;
@@ -94,10 +94,6 @@ public final class LogCuts {
         } catch (CorruptLogException damaged) {
             return segment.baseOffset();
         }
-    }
-
-    private boolean isCompacted() {
-        return log.config().cleanup().compacts() || compactor.cleanedOffset().isPresent();
     }
 
     /** Begins to remove the records from {@code offset} on, which is below the log's end. */
@@ -118,7 +114,7 @@ public final class LogCuts {
      */
     private boolean isCompactedBeyond(long offset) {
         return compactor.cleanedOffset().orElse(offset) > offset
-                || (isCompacted() && offset < log.highWatermark())
+                || (compactor.isCompacted() && offset < log.highWatermark())
                 || gaps().source()
                         .filter(source -> offset < source.highWatermark())
                         .isPresent();
@@ -131,7 +127,8 @@ public final class LogCuts {
     private long startOfGap(long offset) throws IOException {
         LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
         long floor = Math.max(segment.baseOffset(), log.logStartOffset());
-        Optional<BatchPlace> next = isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
+        Optional<BatchPlace> next =
+                compactor.isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
         if (next.isEmpty() || next.get().lastOffset() < offset) {
             return offset;
         }
@@ -341,7 +338,7 @@ public final class LogCuts {
         boolean hasOldStart = files().stream()
                 .filter(LogCuts::isOfRepair)
                 .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
-        if (isCompacted() && awaitsRepair() && hasOldStart) {
+        if (compactor.isCompacted() && awaitsRepair() && hasOldStart) {
             log.health.noteDamage(log.localStartOffset(), log.logEndOffset());
         }
     }

@@ -99,10 +99,6 @@ public final class LogRepairs {
                 && plan.damage().equals(damageBelow(plan.range().toOffset()));
     }
 
-    public boolean isCompacted() {
-        return log.config().cleanup().compacts() || compactor.cleanedOffset().isPresent();
-    }
-
     /** The terms for the batches that a replica with these marks has sent for a compacted log. */
     public SourceTerms termsFor(OffsetRange range, CompactionMarks source, boolean areInSync) {
         return SourceTerms.ofCompactedLog(

@@ -144,7 +144,7 @@ final class RangeRepair {
         }
         if (!job.mayRun(turn.steadyMs())) {
             hadRoomMs = log.space().hasRoomFor(repairs.sizeBytes(), turn.nowMs()) ? turn.steadyMs() : hadRoomMs;
-            return repairs.isCompacted() && turn.steadyMs() - hadRoomMs > ROOM_PATIENCE_MS
+            return log.compactor().isCompacted() && turn.steadyMs() - hadRoomMs > ROOM_PATIENCE_MS
                     ? Progress.NEEDS_COPY
                     : Progress.WAITING;
         }

@@ -192,7 +192,7 @@ final class RepairAttempt {
         sourceEpoch = partition.leadership().epoch();
 
         boolean areInSync = partition.leadership().inSync() && tools.isInSync(partition, sourceId);
-        SourceTerms terms = log.repairs().isCompacted()
+        SourceTerms terms = log.compactor().isCompacted()
                 ? log.repairs().termsFor(wanted, sent.marks(), areInSync)
                 : SourceTerms.ofPlainLog(
                         areInSync && sourceId == partition.leadership().leaderId());
@@ -212,7 +212,7 @@ final class RepairAttempt {
 
     /** A source may have dropped values for later ones. Those must be on this disk before the old segment goes. */
     private void catchUp() {
-        if (repair.differs() && log.repairs().isCompacted()) {
+        if (repair.differs() && log.compactor().isCompacted()) {
             if (sourceEpoch != partition.leadership().epoch()) {
                 giveUp(new End.Interrupted());
                 return;
