@@ -34,6 +34,7 @@
     <module>broker/replicas</module>
     <module>broker/coordinators</module>
     <module>broker/server</module>
+    <module>broker/transfer</module>
     <module>broker/console</module>
     <module>broker/library</module>
     <module>broker/program</module>

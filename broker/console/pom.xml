@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-server</artifactId>
+      <artifactId>ottla-broker-transfer</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

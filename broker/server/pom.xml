@@ -9,7 +9,7 @@
   </parent>
   <artifactId>ottla-broker-server</artifactId>
   <name>Ottla :: server</name>
-  <description>The handlers of all APIs, tiered storage, schemas, mirrors and monitoring.</description>
+  <description>The handlers of all APIs, tiered storage, schemas and monitoring.</description>
 
   <dependencies>
     <dependency>

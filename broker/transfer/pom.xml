@@ -1,0 +1,53 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.ottla</groupId>
+    <artifactId>ottla-broker-parent</artifactId>
+    <version>1.1.0</version>
+    <relativePath>../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>ottla-broker-transfer</artifactId>
+  <name>Ottla :: transfer</name>
+  <description>Carries topics and groups to another cluster, for mirrors and restores.</description>
+
+  <properties>
+    <tier.forks>1</tier.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-server</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-network</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-replicas</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-coordinators</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-server</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
