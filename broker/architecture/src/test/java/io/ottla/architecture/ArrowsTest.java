@@ -35,6 +35,7 @@ class ArrowsTest {
             "provision",
             "observe.console",
             "mirror",
+            "transfer",
             "api",
             "observe",
             "schemas",

@@ -1,6 +1,7 @@
 package io.ottla.broker.provision;
 
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Plan;
@@ -45,7 +46,7 @@ public final class Additions {
         try {
             return add(brokers, isFatal);
         } catch (IOException e) {
-            return List.of(new Problem(ALL, e.getMessage(), !(e instanceof UnreadableException)));
+            return List.of(new Problem(ALL, e.getMessage(), !(e instanceof LastingException)));
         }
     }
 

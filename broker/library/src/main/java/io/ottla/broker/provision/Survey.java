@@ -3,6 +3,7 @@ package io.ottla.broker.provision;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reassignments;
@@ -235,7 +236,7 @@ public final class Survey {
     private List<Acl> acls() throws IOException {
         Reply<List<Acl>> acls = Acls.all(brokers);
         if (acls.error() == ErrorCode.SECURITY_DISABLED) {
-            throw new UnreadableException("ACLs are declared, but the cluster has no authorizer."
+            throw new LastingException("ACLs are declared, but the cluster has no authorizer."
                     + " Set authorizer.class.name, or leave out the users' authorization");
         }
         return valueOf(acls, "the ACLs");
@@ -254,6 +255,6 @@ public final class Survey {
             return reply.value();
         }
         String message = "cannot read " + what + ": " + reply.reason();
-        throw Steps.mayPass(reply.error()) ? new IOException(message) : new UnreadableException(message);
+        throw Steps.mayPass(reply.error()) ? new IOException(message) : new LastingException(message);
     }
 }

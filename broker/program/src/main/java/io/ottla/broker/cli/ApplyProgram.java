@@ -2,9 +2,10 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
-import io.ottla.broker.provision.UnreadableException;
 import io.ottla.broker.provision.format.ResourceFiles;
 import io.ottla.broker.provision.format.WrongDeclarationException;
 import io.ottla.broker.provision.plan.Change;
@@ -30,12 +31,13 @@ final class ApplyProgram extends ClientCommand {
     private static final String CHECK = "--check";
     private static final String FORCE = "--force";
     private static final String WAIT = "--wait";
-    private static final long PAUSE_MS = 1_000;
 
     private final InputStream in;
 
     /** The changes that all attempts have made. */
     private final List<Change> made = new ArrayList<>();
+
+    private String toldWait = "";
 
     private record Attempt(Plan plan, List<Problem> problems) {
         boolean isWorthRepeating() {
@@ -119,24 +121,19 @@ final class ApplyProgram extends ClientCommand {
     }
 
     private Attempt attemptPatiently(Declared declared, ParseResult parsed) throws IOException, InterruptedException {
-        for (String told = ""; ; Thread.sleep(PAUSE_MS)) {
-            String reason;
-            try {
-                Attempt attempt = attempt(declared, parsed);
-                if (!attempt.isWorthRepeating()) {
-                    return attempt;
-                }
-                reason = attempt.problems().getFirst().toString();
-            } catch (UnreadableException e) {
-                throw e;
-            } catch (IOException e) {
-                reason = e.getMessage();
+        Patience.Step<Attempt> step = () -> {
+            Attempt attempt = attempt(declared, parsed);
+            if (attempt.isWorthRepeating()) {
+                throw new IOException(attempt.problems().getFirst().toString());
             }
-            if (!told.equals(reason)) {
-                say("Waiting: " + reason);
-                told = reason;
+            return attempt;
+        };
+        return new Patience(ClientClock.REAL, Long.MAX_VALUE).ask(step, passing -> {
+            if (!toldWait.equals(passing.getMessage())) {
+                toldWait = String.valueOf(passing.getMessage());
+                say("Waiting: " + toldWait);
             }
-        }
+        });
     }
 
     private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {

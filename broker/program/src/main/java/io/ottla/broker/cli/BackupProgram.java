@@ -2,7 +2,6 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.save.Backup;
@@ -13,6 +12,7 @@ import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;

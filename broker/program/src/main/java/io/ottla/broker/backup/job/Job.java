@@ -1,6 +1,9 @@
 package io.ottla.broker.backup.job;
 
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Patience.Action;
+import io.ottla.broker.peer.client.Patience.Step;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,16 +26,6 @@ public final class Job {
     private final Consumer<String> out;
     private final Set<String> problems = new LinkedHashSet<>();
     private long progressMs;
-
-    /** Work that asks a broker or the store. */
-    public interface Step<R> {
-        R run() throws IOException, InterruptedException;
-    }
-
-    /** A step without a result. */
-    public interface Action {
-        void run() throws IOException, InterruptedException;
-    }
 
     /** @param background reads or writes one pack while the command talks to the brokers */
     public Job(ClientClock clock, RandomGenerator random, Limits limits, Executor background, Consumer<String> out) {
@@ -83,23 +76,12 @@ public final class Job {
 
     /** Repeats a step until it succeeds, fails for good, or has used up the patience. */
     public <R> R ask(Step<R> step) throws IOException, InterruptedException {
-        for (Patience patience = patience(); ; patience.pause()) {
-            try {
-                return step.run();
-            } catch (IOException failure) {
-                if (failure instanceof LastingException || patience.isOver()) {
-                    throw failure;
-                }
-            }
-        }
+        return patience().ask(step);
     }
 
     /** Like {@link #ask}. */
     public void insist(Action action) throws IOException, InterruptedException {
-        ask(() -> {
-            action.run();
-            return true;
-        });
+        patience().insist(action);
     }
 
     /** Begins a step in the background, and returns the step that waits for its result. */

@@ -2,10 +2,11 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.access.Acl;
@@ -40,7 +41,7 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         });
     }
 
-    private void restore(Wish.Option option, int count, String thing, Job.Action action)
+    private void restore(Wish.Option option, int count, String thing, Patience.Action action)
             throws IOException, InterruptedException {
         if (count == 0) {
             return;

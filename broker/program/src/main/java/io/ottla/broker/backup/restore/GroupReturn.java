@@ -2,15 +2,16 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class GroupReturn {
         }
     }
 
-    private boolean attempt(SavedGroup group, Job.Action action) throws IOException, InterruptedException {
+    private boolean attempt(SavedGroup group, Patience.Action action) throws IOException, InterruptedException {
         try {
             job.insist(action);
             return true;

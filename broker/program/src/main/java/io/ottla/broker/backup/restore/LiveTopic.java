@@ -1,8 +1,8 @@
 package io.ottla.broker.backup.restore;
 
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;

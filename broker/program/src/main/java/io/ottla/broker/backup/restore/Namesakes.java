@@ -2,10 +2,10 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -7,9 +7,10 @@ import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.PackContent;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +51,7 @@ final class Replay {
     /** Returns the names of the topics that lack records. The job's problems tell why. */
     Set<String> run(List<Index> indexes) throws IOException, InterruptedException {
         sender.deliver(byCopy.values());
-        Job.Step<PackContent> reading = () -> new PackContent(Map.of(), Optional.empty());
+        Patience.Step<PackContent> reading = () -> new PackContent(Map.of(), Optional.empty());
         for (Index index : byCopy.isEmpty() ? List.<Index>of() : indexes) {
             for (Pack pack : packsOf(index)) {
                 Pack needed = pack.only(extent -> byCopy.containsKey(extent.copy())

@@ -2,10 +2,10 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Leaders;
-import io.ottla.broker.backup.job.Patience;
 import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ProduceRequest;

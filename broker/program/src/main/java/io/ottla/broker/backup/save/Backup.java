@@ -7,19 +7,20 @@ import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.upkeep.Pruning;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -231,7 +232,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                 .collect(Collectors.toSet());
     }
 
-    private void attempt(String outcome, Job.Action deletion) throws InterruptedException {
+    private void attempt(String outcome, Patience.Action deletion) throws InterruptedException {
         try {
             deletion.run();
         } catch (IOException failure) {

@@ -2,7 +2,6 @@ package io.ottla.broker.backup.save;
 
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.TopicFacts;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.backup.job.Leaders;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BackupMark;
@@ -10,6 +9,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.image.ConfigResource;

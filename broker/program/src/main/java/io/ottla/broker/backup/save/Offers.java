@@ -1,9 +1,9 @@
 package io.ottla.broker.backup.save;
 
 import io.ottla.broker.backup.format.SavedAccess;
-import io.ottla.broker.backup.job.LastingException;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;

@@ -3,7 +3,7 @@ package io.ottla.broker.backup.save;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.schemas.topic.SchemaTopic;

@@ -1,6 +1,6 @@
 package io.ottla.broker.backup.save;
 
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.TopicPartition;
 import java.util.EnumMap;

@@ -7,7 +7,7 @@ import io.ottla.broker.backup.format.Pack;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.LastingException;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;

@@ -4,8 +4,8 @@ import io.ottla.broker.backup.format.Extent;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Pack;
 import io.ottla.broker.backup.format.RunId;
-import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.storage.object.ObjectBody;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ public final class PackWriter {
     private final List<Pack> unindexed = new ArrayList<>();
     private final List<Index> indexes = new ArrayList<>();
     private PackBuilder next;
-    private Optional<Job.Step<Pack>> upload = Optional.empty();
+    private Optional<Patience.Step<Pack>> upload = Optional.empty();
     private int unindexedExtents;
     private int packCount;
     private int indexCount;

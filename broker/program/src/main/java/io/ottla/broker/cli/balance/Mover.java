@@ -5,6 +5,7 @@ import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Steps;
@@ -35,11 +36,6 @@ final class Mover {
     /** Requests that may be repeated. */
     private interface Attempt {
         void run(Map<TopicPartition, MetadataResponsePartition> states) throws IOException;
-    }
-
-    /** Like an {@link Attempt}, with a result. */
-    private interface Question<R> {
-        R ask() throws IOException;
     }
 
     Mover(ClusterAdmin cluster, Throttle throttle, ClientClock clock, Consumer<String> out) {
@@ -211,18 +207,14 @@ final class Mover {
     }
 
     /** Repeats a question until it has an answer, or has failed for too long. */
-    private <R> R ask(Question<R> question) throws IOException, InterruptedException {
-        long beganMs = clock.steadyMs();
-        while (true) {
-            try {
+    private <R> R ask(Patience.Step<R> question) throws IOException, InterruptedException {
+        try {
+            return new Patience(clock, PATIENCE_MS).ask(() -> {
                 cluster.findBrokers();
-                return question.ask();
-            } catch (IOException e) {
-                if (clock.steadyMs() - beganMs > PATIENCE_MS) {
-                    throw new IOException(e.getMessage() + ". Run the same command again to go on", e);
-                }
-            }
-            clock.sleep(POLL_MS);
+                return question.run();
+            });
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + ". Run the same command again to go on", e);
         }
     }
 }

@@ -6,12 +6,13 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -31,11 +32,10 @@ import java.util.stream.Stream;
 /** The results of {@code ottla groups --json}, for groups of all types. For use by one thread. */
 public final class GroupListing {
     private static final long PATIENCE_MS = 15_000;
-    private static final long PAUSE_MS = 100;
 
     private final BrokerCalls brokers;
-    private final ClientClock clock;
-    private final MetadataResponse cluster;
+    private final Patience patience;
+
     private final Map<TopicPartition, MetadataResponsePartition> partitions;
     private final Map<Uuid, String> topicNames = new HashMap<>();
 
@@ -43,19 +43,22 @@ public final class GroupListing {
     public record Found(Groups.Listed group, int coordinator) {}
 
     public GroupListing(BrokerCalls brokers, ClientClock clock) throws IOException {
-        this.clock = clock;
+        this.patience = new Patience(clock, PATIENCE_MS);
         this.brokers = brokers;
-        this.cluster = Topics.all(brokers);
+        MetadataResponse cluster = Topics.all(brokers);
         this.partitions = Topics.partitions(cluster);
         cluster.topics().forEach(topic -> topicNames.put(topic.topicId(), topic.name()));
     }
 
-    /** Returns all groups that the user may see, by name. */
+    /** Returns all groups that the user may see, by name. Waits for coordinators that start or move. */
     public Collection<Found> all() throws IOException, InterruptedException {
-        if (partitions.entrySet().stream()
-                .anyMatch(each -> each.getKey().topic().equals("__consumer_offsets")
-                        && each.getValue().leaderId() < 0)) {
-            throw new IOException("some groups have no coordinator; 'ottla status' tells why");
+        return patience.ask(this::listedByAll);
+    }
+
+    private Collection<Found> listedByAll() throws IOException {
+        MetadataResponse cluster = Topics.named(brokers, List.of("__consumer_offsets"));
+        if (Topics.partitions(cluster).values().stream().anyMatch(each -> each.leaderId() < 0)) {
+            throw new LastingException("some groups have no coordinator; 'ottla status' tells why");
         }
         Map<String, Found> groups = new TreeMap<>();
         for (var broker : cluster.brokers()) {
@@ -68,8 +71,7 @@ public final class GroupListing {
     public Collection<Found> named(List<String> ids) throws IOException, InterruptedException {
         List<Found> groups = new ArrayList<>();
         for (String id : new TreeSet<>(ids)) {
-            int coordinator = valueOf(onceLoaded(calls -> Groups.coordinatorOf(calls, id)), id);
-            groups.add(listedBy(coordinator)
+            groups.add(patience.ask(() -> listedBy(valueOf(Groups.coordinatorOf(brokers, id), id)))
                     .filter(found -> found.group().id().equals(id))
                     .findFirst()
                     .orElseThrow(() -> new IOException(
@@ -78,25 +80,9 @@ public final class GroupListing {
         return groups;
     }
 
-    private Stream<Found> listedBy(int broker) throws IOException, InterruptedException {
-        return onceLoaded(calls -> Groups.list(calls, broker))
-                .orThrow(reply -> "broker " + broker + " cannot list its groups: " + reply.reason())
-                .stream()
+    private Stream<Found> listedBy(int broker) throws IOException {
+        return LastingException.check("list the groups of broker " + broker, Groups.list(brokers, broker)).stream()
                 .map(group -> new Found(group, broker));
-    }
-
-    /** Asks again while a coordinator starts, as after a restart of its broker. */
-    private <T> Reply<T> onceLoaded(BrokerCalls.Question<Reply<T>> question) throws IOException, InterruptedException {
-        long endMs = clock.steadyMs() + PATIENCE_MS;
-        while (true) {
-            Reply<T> reply = question.ask(brokers);
-            boolean isStarting = reply.error() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
-                    || reply.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE;
-            if (!isStarting || clock.steadyMs() >= endMs) {
-                return reply;
-            }
-            clock.sleep(PAUSE_MS);
-        }
     }
 
     public JsonObject list(Collection<Found> groups) {
@@ -147,7 +133,7 @@ public final class GroupListing {
     }
 
     private static <T> T valueOf(Reply<T> reply, String groupId) throws IOException {
-        return reply.orThrow(refused -> "cannot describe the group '" + groupId + "': " + refused.reason());
+        return LastingException.check("describe the group '" + groupId + "'", reply);
     }
 
     /** Brokers before Kafka 3.8 name no type. */

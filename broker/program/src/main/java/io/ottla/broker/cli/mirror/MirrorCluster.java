@@ -5,6 +5,8 @@ import io.ottla.broker.mirror.report.SourceReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -109,33 +111,15 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
     }
 
     static <T> T check(String action, Reply<T> reply) throws IOException {
-        String message = "cannot " + action + " (" + reply.reason() + ")";
-        if (reply.isOk() || reply.error().isRetriable()) {
-            return reply.orThrow(passing -> message);
+        if (reply.isForbidden()) {
+            throw new LastingException("cannot " + action + " (" + reply.reason()
+                    + "); the user needs AlterConfigs on the cluster and on the topics");
         }
-        throw new RefusedException(
-                reply.isForbidden()
-                        ? message + "; the user needs AlterConfigs on the cluster and on the topics"
-                        : message);
-    }
-
-    interface Requests {
-        void send() throws IOException;
+        return LastingException.check(action, reply);
     }
 
     /** Repeats requests for up to a minute, until they succeed. */
-    void patiently(Requests requests) throws IOException, InterruptedException {
-        long endMs = clock.steadyMs() + PATIENCE_MS;
-        while (true) {
-            try {
-                requests.send();
-                return;
-            } catch (IOException e) {
-                if (e instanceof RefusedException || clock.steadyMs() >= endMs) {
-                    throw e;
-                }
-                clock.sleep(POLL_MS);
-            }
-        }
+    void patiently(Patience.Action requests) throws IOException, InterruptedException {
+        new Patience(clock, PATIENCE_MS).insist(requests);
     }
 }

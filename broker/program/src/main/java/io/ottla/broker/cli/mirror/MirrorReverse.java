@@ -2,9 +2,10 @@ package io.ottla.broker.cli.mirror;
 
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.MirrorPlan;
-import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
@@ -59,7 +60,7 @@ public record MirrorReverse(MirrorCluster cluster, String source, Consumer<Strin
         Reply<Void> reply = Configs.change(cluster.calls(), ConfigResource.topic(reversal.topic()), edits, false);
         if (reply.error() == ErrorCode.INVALID_CONFIG) {
             // The words of an older controller advise to delete the topic.
-            throw new RefusedException("the controller refuses to reverse " + reversal.topic()
+            throw new LastingException("the controller refuses to reverse " + reversal.topic()
                     + "; upgrade it if it has release 1.0.0, and repeat the command. It says: " + reply.reason());
         }
         // An earlier request may have arrived.

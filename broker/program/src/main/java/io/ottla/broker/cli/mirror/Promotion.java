@@ -2,12 +2,13 @@ package io.ottla.broker.cli.mirror;
 
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.MirrorField;
-import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -67,7 +68,7 @@ public final class Promotion {
     public void rehearse() throws IOException, InterruptedException {
         check();
         if (!open().isEmpty() && !takeStock()) {
-            throw new RefusedException("no stock could be taken; 'ottla mirror status' shows the problems");
+            throw new LastingException("no stock could be taken; 'ottla mirror status' shows the problems");
         }
         say.accept("Nothing was changed.");
     }
@@ -137,7 +138,7 @@ public final class Promotion {
         for (boolean isOver = false; !isOver; ) {
             try {
                 isOver = advance(readiness, quietMs);
-            } catch (RefusedException refused) {
+            } catch (LastingException refused) {
                 throw refused;
             } catch (IOException passing) {
                 tellWait(passing.getMessage());
@@ -206,12 +207,12 @@ public final class Promotion {
     private void check() throws IOException {
         Set<String> all = namesOf(ofSource());
         if (all.isEmpty()) {
-            throw new RefusedException("no topic is a mirror of " + source
+            throw new LastingException("no topic is a mirror of " + source
                     + "; 'ottla mirror status' lists the sources. The user needs DescribeConfigs on the topics");
         }
         for (String name : named) {
             if (!all.contains(name)) {
-                throw new RefusedException("the topic " + name + " is no mirror of " + source);
+                throw new LastingException("the topic " + name + " is no mirror of " + source);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,17 +39,17 @@ final class Readiness {
      * Returns what the promotion waits for; empty if it may go ahead.
      *
      * @param askedMs the time before the survey, and {@code nowMs} that after it
-     * @throws RefusedException when a partition has stopped
+     * @throws LastingException when a partition has stopped
      */
     Optional<String> obstacle(Survey survey, Set<String> topics, long quietMs, long askedMs, long nowMs)
-            throws RefusedException {
+            throws LastingException {
         Map<TopicPartition, PartitionReport> reports = survey.partitions();
         Map<TopicPartition, Long> seen = new HashMap<>();
         Optional<String> first = Optional.empty();
         for (TopicPartition name : survey.partitionsOf(topics)) {
             PartitionReport report = reports.get(name);
             if (report != null && !report.stopped().isEmpty()) {
-                throw new RefusedException(name + " has " + report.trouble().orElseThrow()
+                throw new LastingException(name + " has " + report.trouble().orElseThrow()
                         + ". Delete the topic to copy it anew, or keep it as it is by 'promote " + source + " --topic "
                         + name.topic() + " --now'. Producers that have moved are held until then, or until --cancel");
             }

@@ -5,6 +5,7 @@ import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -83,11 +84,11 @@ final class Stocktaking {
      *
      * @param state a sentence on what the refusal leaves behind
      */
-    void check(Survey survey, List<MirrorCluster.Topic> topics, String state) throws RefusedException {
+    void check(Survey survey, List<MirrorCluster.Topic> topics, String state) throws LastingException {
         List<Gap> gaps = unaccepted(stockIn(survey));
         if (!gaps.isEmpty()) {
             tell(survey, topics);
-            throw new RefusedException("applications may need what is missing: "
+            throw new LastingException("applications may need what is missing: "
                     + gaps.getFirst().sentence()
                     + (gaps.size() > 1 ? " (the first of " + Words.some(gaps.size(), "gap") + ")" : "") + ". " + state
                     + " Follow the advice above, and repeat the command. Or go on without it, by adding: --accept "
@@ -100,7 +101,7 @@ final class Stocktaking {
      *
      * @param survey has a fresh stock, so the source itself is within reach
      */
-    void checkCopying(Survey survey, Set<String> topics) throws RefusedException {
+    void checkCopying(Survey survey, Set<String> topics) throws LastingException {
         Set<String> followed = Set.copyOf(stockIn(survey).topics());
         for (PartitionReport report : survey.partitions().values()) {
             String topic = report.partition().topic();
@@ -108,7 +109,7 @@ final class Stocktaking {
             if (topics.contains(topic) && report.trouble().isPresent() && (isStopped || !followed.contains(topic))) {
                 say.accept("Delete the topic " + topic + " here, and it is copied anew if the source has it. "
                         + Readiness.adviceToKeep(order.source(), topic));
-                throw new RefusedException(report.partition() + (isStopped ? " has " : " is not copied: ")
+                throw new LastingException(report.partition() + (isStopped ? " has " : " is not copied: ")
                         + report.trouble().orElseThrow() + ". Nothing was changed. Follow the advice above");
             }
         }

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
@@ -72,7 +73,7 @@ final class GroupRestore {
                         Collectors.groupingBy(offset -> offset.partition().topic(), TreeMap::new, Collectors.toList()));
         for (List<SavedOffset> offsets : byTopic.values()) {
             if (!target.patiently(() -> commit(group, offsets))) {
-                throw new RestoreException("it has members; stop its consumers");
+                throw new LastingException("it has members; stop its consumers");
             }
         }
         int kept = saved.size() - missing.size();

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
 import java.io.IOException;
@@ -39,7 +40,7 @@ record PartitionRestore(Target target, Report report) {
         long endOffset =
                 target.patiently(() -> target.leaderOf(last.partition()).endOf(last.lastEpoch()));
         if (endOffset < last.nextOffset()) {
-            throw new RestoreException("the bucket has " + last.partition() + " up to offset " + (last.nextOffset() - 1)
+            throw new LastingException("the bucket has " + last.partition() + " up to offset " + (last.nextOffset() - 1)
                     + ", but its leader has continued at " + endOffset
                     + ". Either the brokers have another bucket or prefix than --config, or the former cluster has uploaded"
                     + " more since the first restore. Mend that, and restore into a new cluster");

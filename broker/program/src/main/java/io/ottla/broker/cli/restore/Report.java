@@ -1,5 +1,7 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +15,6 @@ final class Report {
 
     Report(Consumer<String> out) {
         this.out = out;
-    }
-
-    interface Step {
-        void run() throws IOException, InterruptedException;
     }
 
     static String count(long number, String noun) {
@@ -37,10 +35,10 @@ final class Report {
     }
 
     /** Runs a step whose refusal concerns only {@code subject}. */
-    void attempt(String subject, Step step) throws IOException, InterruptedException {
+    void attempt(String subject, Patience.Action step) throws IOException, InterruptedException {
         try {
             step.run();
-        } catch (RestoreException refused) {
+        } catch (LastingException refused) {
             problem(subject + " is not restored: " + refused.getMessage());
         }
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedState;
@@ -42,7 +43,7 @@ public final class Restore {
         Target.Facts cluster;
         try {
             cluster = target.survey();
-        } catch (RestoreException refused) {
+        } catch (LastingException refused) {
             return List.of(refused.getMessage());
         }
         Optional<String> otherOwner = bucket.owner().filter(owner -> !owner.equals(cluster.clusterId()));
@@ -92,7 +93,7 @@ public final class Restore {
                 } else if (named.isEmpty()) {
                     report.say("  It exists already, and stays as it is.");
                 } else {
-                    throw new RestoreException("it exists already, and a restore never overwrites a topic");
+                    throw new LastingException("it exists already, and a restore never overwrites a topic");
                 }
             });
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.object.TooLargeException;
@@ -40,7 +41,7 @@ record StoredPartition(
         try {
             return outline(bucket, name);
         } catch (TooLargeException ofThisTopic) {
-            throw new RestoreException(ofThisTopic.getMessage());
+            throw new LastingException(ofThisTopic.getMessage());
         }
     }
 
@@ -48,7 +49,7 @@ record StoredPartition(
         RemoteListing listing = bucket.list(name, RemoteCatalog.EMPTY);
         if (!listing.faults().isEmpty()) {
             // Its leader would not serve, since the segment may be the last one.
-            throw new RestoreException(listing.faults().getFirst()
+            throw new LastingException(listing.faults().getFirst()
                     + ". Put the segment back, or move its objects away to go on without it");
         }
         RemoteCatalog catalog = listing.usable();
@@ -74,7 +75,7 @@ record StoredPartition(
             long nextProducerId = idAfter(ProducerSnapshot.decode(producers));
             return new StoredPartition(name, last, newestMs, listing.highestEpoch(), nextProducerId, gapsIn(spans));
         } catch (IOException | ProducerSnapshot.Corrupt damaged) {
-            throw new RestoreException("the object " + bucket.keys().indexes(last.get())
+            throw new LastingException("the object " + bucket.keys().indexes(last.get())
                     + " is damaged. To restore the records before it, move the three objects of its segment away");
         }
     }

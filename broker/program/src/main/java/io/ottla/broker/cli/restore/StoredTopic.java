@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.remote.Bucket;
@@ -36,7 +37,7 @@ record StoredTopic(String name, Uuid id, Optional<SavedTopic> saved, List<Stored
                 saved.map(SavedTopic::partitions).orElse(0),
                 uploaded.isEmpty() ? 0 : uploaded.getLast().partition() + 1);
         if (count > CreateTopics.PARTITIONS_MAX) {
-            throw new RestoreException(
+            throw new LastingException(
                     "it has " + count + " partitions, but a new topic can have only " + CreateTopics.PARTITIONS_MAX);
         }
         List<StoredPartition> partitions = new ArrayList<>();

@@ -6,8 +6,10 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.tier.restore.RetentionDefaults;
@@ -15,7 +17,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.storage.Backoff;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
@@ -35,7 +36,6 @@ public final class Target {
     static final int TIMEOUT_MS = 20_000;
 
     private static final long PATIENCE_MS = 60_000;
-    private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
     private final BrokerCalls calls;
     private final ClientClock clock;
@@ -59,7 +59,7 @@ public final class Target {
         for (int brokerId : running.sorted().toList()) {
             BrokerConfigs configs = configsOf(brokerId);
             if (!(Boolean) configs.get("remote.log.storage.system.enable")) {
-                throw new RestoreException(
+                throw new LastingException(
                         "broker " + brokerId + " has no tiered storage; start it with the bucket's settings");
             }
             defaults.add(RetentionDefaults.of(configs));
@@ -121,21 +121,16 @@ public final class Target {
         return calls;
     }
 
-    /** Turns a passing error into an {@link IOException}, and a lasting one into a {@link RestoreException}. */
+    /** Like {@link LastingException#check}, with advice for a missing right. */
     <T> T check(String action, Reply<T> reply) throws IOException {
-        String message = "cannot " + action + " (" + reply.reason() + ")";
-        if (reply.isOk() || reply.error().isRetriable()) {
-            return reply.orThrow(passing -> message);
+        if (reply.isForbidden()) {
+            throw noRight(action);
         }
-        throw reply.isForbidden() ? noRight(action) : new RestoreException(message);
+        return LastingException.check(action, reply);
     }
 
-    private RestoreException noRight(String action) {
-        return new RestoreException("no right to " + action + "; " + ClusterAdmin.ADVICE_FOR_COMMANDS);
-    }
-
-    interface Requests<R> {
-        R send() throws IOException;
+    private LastingException noRight(String action) {
+        return new LastingException("no right to " + action + "; " + ClusterAdmin.ADVICE_FOR_COMMANDS);
     }
 
     /**
@@ -143,19 +138,14 @@ public final class Target {
      *
      * @throws IOException when no broker answers by then, so that further steps are useless
      */
-    <R> R patiently(Requests<R> requests) throws IOException, InterruptedException {
-        long endMs = clock.steadyMs() + PATIENCE_MS;
-        for (int failures = 1; ; failures++) {
-            try {
-                return requests.send();
-            } catch (IOException passing) {
-                partitions.clear();
-                if (clock.steadyMs() >= endMs) {
-                    Topics.none(calls);
-                    throw new RestoreException(passing.getMessage() + ". The brokers' logs tell why");
-                }
-                clock.sleep(BACKOFF.pauseMs(failures));
-            }
+    <R> R patiently(Patience.Step<R> requests) throws IOException, InterruptedException {
+        try {
+            return new Patience(clock, PATIENCE_MS).ask(requests, passing -> partitions.clear());
+        } catch (LastingException refusal) {
+            throw refusal;
+        } catch (IOException passing) {
+            Topics.none(calls);
+            throw new LastingException(passing.getMessage() + ". The brokers' logs tell why");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.Era;
 import io.ottla.storage.remote.SavedState;
@@ -65,7 +66,7 @@ final class TopicChoice {
     Optional<StoredTopic> choose(String wanted) throws IOException, InterruptedException {
         List<Uuid> ids = byFolder.containsKey(wanted) ? List.of(byFolder.get(wanted)) : byName.get(wanted);
         if (ids == null) {
-            throw new RestoreException(
+            throw new LastingException(
                     "the bucket has no such topic, or it was deleted. Check the name, and rsm.config.key.prefix");
         }
         String name = names.get(ids.getFirst());
@@ -84,7 +85,7 @@ final class TopicChoice {
         chosen.ifPresent(stored::remove);
         for (StoredTopic other : stored.stream().filter(StoredTopic::hasRecords).toList()) {
             if (chosen.isEmpty()) {
-                throw new RestoreException(TAKEN);
+                throw new LastingException(TAKEN);
             }
             report.say("  The bucket has another topic of this name, which is left out. '--topic " + name + "-"
                     + other.id() + "' names it.");

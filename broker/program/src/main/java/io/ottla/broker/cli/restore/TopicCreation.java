@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.remote.SavedTopic;
@@ -29,7 +30,7 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
             return;
         }
         if (topic.partitionCount() == 0) {
-            throw new RestoreException("the bucket has neither its settings nor a complete segment");
+            throw new LastingException("the bucket has neither its settings nor a complete segment");
         }
         int wanted = topic.saved().map(SavedTopic::replicationFactor).orElse(USUAL_REPLICAS);
         int replicas = createWithUpTo(Math.min(wanted, cluster.brokers()), topic);
@@ -62,7 +63,7 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
     private boolean exists(StoredTopic topic) throws IOException {
         Optional<MetadataResponseTopic> live = target.topic(topic.name());
         if (live.isPresent() && !live.get().topicId().equals(topic.id())) {
-            throw new RestoreException(TopicChoice.TAKEN);
+            throw new LastingException(TopicChoice.TAKEN);
         }
         return live.isPresent();
     }
@@ -71,7 +72,7 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
     private boolean send(CreateTopicsRequest request, StoredTopic topic) throws IOException {
         var result = Topics.create(target.calls(), request);
         if (result.error() == ErrorCode.INVALID_PARTITIONS) {
-            throw new RestoreException(
+            throw new LastingException(
                     "the active controller cannot restore topics; run this version of Ottla on all nodes");
         }
         if (result.error() == ErrorCode.INVALID_REPLICATION_FACTOR

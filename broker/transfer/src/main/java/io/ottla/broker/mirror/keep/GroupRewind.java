@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;

@@ -2,7 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.report.Concerned;
 import io.ottla.broker.mirror.report.Gap;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.schemas.topic.SchemaTopic;
 import java.util.ArrayList;
 import java.util.Collection;

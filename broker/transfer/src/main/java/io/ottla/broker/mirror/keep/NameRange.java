@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -2,9 +2,9 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.mirror.report.MirrorPlan;
-import io.ottla.broker.mirror.report.Names;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.text.ShellWord;

@@ -1,7 +1,7 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.report.Gap;
-import io.ottla.broker.mirror.report.Names;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
-package io.ottla.broker.mirror.report;
+package io.ottla.broker.observe.status;
 
-import io.ottla.broker.observe.status.Words;
 import java.util.Collection;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,5 @@
-package io.ottla.broker.backup.job;
+package io.ottla.broker.peer.client;
 
-import io.ottla.broker.peer.client.Reply;
 import java.io.IOException;
 
 /** A failure that another attempt would not mend. Its message is for the user. */
