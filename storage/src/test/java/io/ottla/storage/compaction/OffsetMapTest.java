@@ -44,6 +44,19 @@ class OffsetMapTest {
         assertThat(map.get(bytes("key-3"))).isEqualTo(100);
     }
 
+    @Test
+    void theMapGrowsWithItsKeysAndNotWithTheirRecords() {
+        OffsetMap map = new OffsetMap(HASH, Long.MAX_VALUE / 2, Long.MAX_VALUE, LOAD_FACTOR);
+        int keys = 50_000;
+        for (int offset = 0; offset < keys; offset++) {
+            assertThat(map.put(bytes("key-" + offset), offset)).isTrue();
+        }
+
+        for (int offset = 0; offset < keys; offset++) {
+            assertThat(map.get(bytes("key-" + offset))).isEqualTo(offset);
+        }
+    }
+
     private static ByteBuffer bytes(String key) {
         return ByteBuffer.wrap(key.getBytes(StandardCharsets.UTF_8));
     }

@@ -3,7 +3,7 @@ package io.ottla.wire.io;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps a small heap from filling up with garbage during a bulk copy. Any thread may use this class.
+ * Keeps a small heap from filling up with garbage during a bulk copy or a compaction. Any thread may use this class.
  *
  * <p>The objects for the batches of a large response outlive a small young generation. The serial collector of Java 25
  * then grows the old generation to its limit before it collects it, and all of that is resident.
