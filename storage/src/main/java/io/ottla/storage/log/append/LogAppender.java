@@ -228,12 +228,12 @@ public final class LogAppender implements LogGuard.Staging {
             return false;
         }
         // Followers cannot refuse records, so a lack of heap puts off the roll instead.
-        return isRollDue(bytes + size, maxTimestamp, nowMs)
+        return isRollDue(bytes + size, lastOffset, maxTimestamp, nowMs)
                 && (bytes + size > CROWDED_SEGMENT_BYTES || log.segments.mayGrow());
     }
 
     /** @param bytes the size of the active segment with the next batch */
-    private boolean isRollDue(long bytes, long maxTimestamp, long nowMs) throws IOException {
+    private boolean isRollDue(long bytes, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
         LogSegment active = writer.lastSegment();
         if (bytes > log.config().segments().bytes()) {
             return true;
@@ -241,7 +241,10 @@ public final class LogAppender implements LogGuard.Staging {
         // The segment's age is measured by the timestamps of its batches, or by the clock if they have none.
         long firstTimestamp = active.sizeBytes() == 0 ? stagedFirstTimestamp : active.firstTimestamp();
         long waitedMs = firstTimestamp >= 0 ? maxTimestamp - firstTimestamp : nowMs - active.createdMs();
-        if (waitedMs > log.config().segmentMsMax() - active.rollJitterMs()) {
+        // Compaction has merged the leader's old segments. A copy of them would otherwise get one for each segment.ms
+        // of years.
+        boolean isCleaned = lastOffset < log.marks().cleaned().offset();
+        if (!isCleaned && waitedMs > log.config().segmentMsMax() - active.rollJitterMs()) {
             return true;
         }
         return !active.canIndex(
