@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.DirtyCheckpoints;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.Backoff;
@@ -88,8 +89,12 @@ final class CopiedPartition {
      *
      * @return the reason why some batches are not in the log; empty if all are in it
      */
-    Optional<Fault> settle() {
+    Optional<Fault> settle(DirtyCheckpoints checkpoints) {
+        long before = partition.highWatermark();
         partition.followedTo(leaderHighWatermark);
+        if (before < leaderHighWatermark && partition.highWatermark() == leaderHighWatermark) {
+            checkpoints.noteCommitted(partition, before);
+        }
         if (leaderLogStart > partition.log().logStartOffset()) {
             partition.log().advanceLogStartOffset(Math.min(leaderLogStart, partition.highWatermark()));
         }

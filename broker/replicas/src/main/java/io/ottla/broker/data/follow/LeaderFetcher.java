@@ -250,7 +250,8 @@ final class LeaderFetcher {
             return;
         }
         long startOffset = one.partition().log().logStartOffset();
-        Optional<Fault> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
+        Optional<Fault> fault = table.failures()
+                .guarded(one.partition(), turn, () -> one.settle(table.dirtyCheckpoints()), () -> LOG_FAILED);
         if (one.partition().log().logStartOffset() > startOffset) {
             deleteBeforeStart(one, turn);
         }

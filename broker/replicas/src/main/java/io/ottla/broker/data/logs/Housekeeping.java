@@ -28,6 +28,9 @@ final class Housekeeping {
     /** The interval at which due files are deleted. No setting turns this task off, since it frees disk space. */
     private static final long DELETIONS_MS = 5_000;
 
+    /** The shortest time between two checkpoints of high watermarks that do not wait for their interval. */
+    private static final long URGENT_PAUSE_MS = 100;
+
     private final PartitionTable table;
     private final HousekeepingIntervals intervals;
     private final Supplier<ProducerSettings> producerSettings;
@@ -35,6 +38,8 @@ final class Housekeeping {
     private final Consumer<PendingDeletions.Deletion> deletions;
     private final PresenceWatch presence;
     private boolean stopped;
+    /** The time of the last or the next urgent checkpoint. */
+    private long urgentSteadyMs = Long.MIN_VALUE;
 
     /** Receives changed offsets for the checkpoint files. Called on the shard. */
     interface Checkpoints {
@@ -77,6 +82,19 @@ final class Housekeeping {
         every(intervals.logStartMs(), turn, () -> report(OffsetCheckpoint.LOG_START_OFFSET, turn));
         every(intervals.highWatermarkMs(), turn, () -> report(OffsetCheckpoint.HIGH_WATERMARK, turn));
         every(PresenceWatch.ROUND_MS, turn, presence::beginRound);
+        table.dirtyCheckpoints().onUrgentHighWatermark(() -> hurryHighWatermarks(turn));
+    }
+
+    private void hurryHighWatermarks(ShardTurn turn) {
+        if (urgentSteadyMs > turn.steadyMs()) {
+            return;
+        }
+        urgentSteadyMs = Math.max(turn.steadyMs() + 1, urgentSteadyMs + URGENT_PAUSE_MS);
+        turn.timers().at(turn.nowMs() + urgentSteadyMs - turn.steadyMs(), nowMs -> {
+            if (!stopped) {
+                report(OffsetCheckpoint.HIGH_WATERMARK, turn);
+            }
+        });
     }
 
     /** Ends the tasks. Called on the shard's thread. */

@@ -18,6 +18,7 @@ public final class DirtyCheckpoints {
     private static final int ALL = (1 << CHECKPOINTS.length) - 1;
 
     private final Map<OffsetCheckpoint, Changed> changed = new EnumMap<>(OffsetCheckpoint.class);
+    private Runnable hurryHighWatermarks = () -> {};
 
     /**
      * The changed partitions of one checkpoint file. While a partition is in the queue, {@code bit} is set in its
@@ -44,6 +45,25 @@ public final class DirtyCheckpoints {
             }
         }
         partition.setQueuedCheckpoints(ALL);
+    }
+
+    /** Sets the task that stores the high watermarks before their interval is over. */
+    public void onUrgentHighWatermark(Runnable task) {
+        hurryHighWatermarks = task;
+    }
+
+    /**
+     * Notes that a follower's high watermark has risen to its leader's, and has it stored soon if an election may need it.
+     *
+     * <p>That is so if a leader epoch lies between that of the newly committed records and the present one. The leader of that
+     * epoch may have other records at the same offsets. If the present leader loses its log, only a high watermark shows which were committed.
+     */
+    public void noteCommitted(Partition follower, long fromOffset) {
+        int leaderEpoch = follower.leadership().epoch();
+        if (follower.log().epochs().at(fromOffset).orElse(leaderEpoch) + 1 < leaderEpoch) {
+            note(follower);
+            hurryHighWatermarks.run();
+        }
     }
 
     public boolean isEmpty(OffsetCheckpoint checkpoint) {
