@@ -8,6 +8,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** The jobs that run on one file system, in the order of their beginnings. Any thread may call it. */
 final class DiskBudget {
     private final Queue<DiskJob> running = new ConcurrentLinkedQueue<>();
+    private final String volume;
+    private final DiskShare share;
+
+    DiskBudget(String volume, DiskShare share) {
+        this.volume = volume;
+        this.share = share;
+    }
+
+    String volume() {
+        return volume;
+    }
+
+    DiskShare share() {
+        return share;
+    }
 
     /** A job enters before it looks at those ahead. So two threads cannot both take the last room. */
     void enter(DiskJob job) {

@@ -44,6 +44,9 @@ public final class DiskJob {
     /** The bytes by which the job was ahead of its rate at {@link #pacedMs}. */
     private double aheadBytes;
 
+    /** The end of the pause that the disk's share has asked for. */
+    private long yieldsUntilMs = Long.MIN_VALUE;
+
     private long pacedMs = NEVER;
     private boolean isRunning;
     private boolean isClosed;
@@ -127,13 +130,14 @@ public final class DiskJob {
     public long done(long bytes, long steadyMs) {
         doneBytes.addAndGet(bytes);
         pace(bytes, steadyMs);
+        yieldsUntilMs = steadyMs + budget.share().spend(bytes);
         stallsAtMs = bytes > 0 ? steadyMs + STALL_MS : stallsAtMs;
         return pauseMs(steadyMs);
     }
 
     /** The rest of the pause. It follows a throttle that has changed meanwhile. */
     public long pauseMs(long steadyMs) {
-        long pauseMs = pace(0, steadyMs);
+        long pauseMs = Math.max(pace(0, steadyMs), Math.max(yieldsUntilMs, steadyMs) - steadyMs);
         stallsAtMs = pauseMs > 0 ? steadyMs + pauseMs + STALL_MS : stallsAtMs;
         return pauseMs;
     }
@@ -163,7 +167,7 @@ public final class DiskJob {
         return budget.runningCount(kind) > (isRunning ? 1 : 0);
     }
 
-    /** The rate that the job may have now. */
+    /** The job's part of the throttle of its kind. */
     public double bytesPerSecond() {
         return jobs.bytesPerSecondOf(this);
     }

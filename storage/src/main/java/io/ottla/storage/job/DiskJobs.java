@@ -6,10 +6,12 @@ import io.ottla.storage.log.SpaceReserve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The background jobs of a node. It touches no disk before the first job. Any thread may call it. */
 public final class DiskJobs {
@@ -17,9 +19,9 @@ public final class DiskJobs {
 
     private final Disk disk;
     private final SpaceReserve reserve;
-    private final Map<Path, DiskBudget> byFolder = new ConcurrentHashMap<>();
-    private final Map<String, DiskBudget> byVolume = new ConcurrentHashMap<>();
-    private final Map<JobKind, Double> throttles = new ConcurrentHashMap<>();
+    private final FreshRequests requests = new FreshRequests();
+    private final AtomicReference<Map<Path, DiskBudget>> byFolder = new AtomicReference<>(Map.of());
+    private final AtomicReference<Map<JobKind, Double>> throttles = new AtomicReference<>(Map.of());
     private final Set<DiskJob> open = ConcurrentHashMap.newKeySet();
 
     public DiskJobs(Disk disk, SpaceReserve reserve) {
@@ -34,17 +36,40 @@ public final class DiskJobs {
         return job;
     }
 
-    private DiskBudget budgetOf(Path logDir) {
-        if (!byFolder.containsKey(logDir)) {
-            // The disk is asked outside of the maps, where one that hangs would hold up other threads.
-            byFolder.putIfAbsent(logDir, byVolume.computeIfAbsent(disk.volumeOf(logDir), id -> new DiskBudget()));
-        }
-        return byFolder.get(logDir);
+    public FreshRequests requests() {
+        return requests;
     }
 
-    /** Limits all jobs of a kind together, on all disks. Without this call, they have no limit. */
+    /** The pace of a data folder's disk, for work that needs no room and no report. Jobs keep to it by themselves. */
+    public DiskShare shareOf(Path logDir) {
+        return budgetOf(logDir).share();
+    }
+
+    private DiskBudget budgetOf(Path logDir) {
+        DiskBudget known = byFolder.get().get(logDir);
+        if (known != null) {
+            return known;
+        }
+        String volume = disk.volumeOf(logDir);
+        return byFolder.updateAndGet(all -> with(
+                        all,
+                        logDir,
+                        all.values().stream()
+                                .filter(budget -> budget.volume().equals(volume))
+                                .findAny()
+                                .orElseGet(() -> new DiskBudget(volume, requests.newShare()))))
+                .get(logDir);
+    }
+
+    private static <K, V> Map<K, V> with(Map<K, V> image, K key, V value) {
+        Map<K, V> next = new HashMap<>(image);
+        next.put(key, value);
+        return Map.copyOf(next);
+    }
+
+    /** Limits all jobs of a kind together, on all disks. They also keep to the pace of their disks. */
     public void throttle(JobKind kind, double bytesPerSecond) {
-        throttles.put(kind, Math.clamp(bytesPerSecond, 1, UNLIMITED));
+        throttles.updateAndGet(all -> with(all, kind, Math.clamp(bytesPerSecond, 1, UNLIMITED)));
     }
 
     /** The open jobs, by kind and partition. */
@@ -55,12 +80,13 @@ public final class DiskJobs {
                 .toList();
     }
 
-    /** The pace of all background work is decided here. The running jobs of a kind share its throttle equally. */
+    /** The running jobs of a kind share its throttle equally. */
     double bytesPerSecondOf(DiskJob job) {
-        long sharers = byVolume.values().stream()
+        long sharers = byFolder.get().values().stream()
+                .distinct()
                 .mapToLong(budget -> budget.runningCount(job.kind()))
                 .sum();
-        return throttles.getOrDefault(job.kind(), UNLIMITED) / Math.max(1, sharers);
+        return throttles.get().getOrDefault(job.kind(), UNLIMITED) / Math.max(1, sharers);
     }
 
     /** The free room that jobs of a kind may use, whatever is reserved. */

@@ -3,7 +3,9 @@
  *
  * <pre>
  *   DiskJobs        all jobs of a node, and the throttles of their kinds
+ *     ├─ FreshRequests  the latency of producers
  *     └─ DiskBudget   the running jobs of one file system, which may hold several data folders
+ *          ├─ DiskShare  the pace of all its background work, which BackgroundRate derives from that latency
  *          └─ DiskJob   one repair, compaction, copy, check, move or scrub
  * </pre>
  *

@@ -83,6 +83,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 threads,
                 new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()),
                 node.threads());
+        service().jobs().requests().timeBy(node.machine()::steadyMs, node.machine()::nowMs);
         slowDisks = new SlowDisks(shards, node.machine()::steadyMs, threads::writers);
         metrics.gauge(MetricName.of("log_dirs_slow"), () -> slowDisks.slow().size());
         slowDisks.watch(service().partitions());

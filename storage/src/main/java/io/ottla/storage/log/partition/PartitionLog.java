@@ -3,6 +3,7 @@ package io.ottla.storage.log.partition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.job.DiskJob;
+import io.ottla.storage.job.DiskShare;
 import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.LogPast;
@@ -150,6 +151,11 @@ public final class PartitionLog {
     /** Opens background work on this log in the budget of its disk. The caller must close it. */
     public DiskJob openJob(JobKind kind) {
         return log.environment.jobs().open(kind, log.partition, log.logDir());
+    }
+
+    /** The pace of background work on this log's disk. */
+    public DiskShare share() {
+        return log.environment.jobs().shareOf(log.logDir());
     }
 
     public LogEpochs epochs() {

@@ -118,8 +118,9 @@ final class LogVerifier implements PartitionWatcher {
 
     /** A read that has failed is repeated by the next {@link #verify}. */
     private void readPiece(Progress progress, ShardTurn turn) {
-        if (!progress.job.mayRun(turn.steadyMs()) || progress.job.pauseMs(turn.steadyMs()) > 0) {
-            turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> readNext(turn));
+        long pauseMs = progress.job.mayRun(turn.steadyMs()) ? progress.job.pauseMs(turn.steadyMs()) : PAUSE_MS;
+        if (pauseMs > 0) {
+            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> readNext(turn));
             return;
         }
         long offset = progress.nextOffset();

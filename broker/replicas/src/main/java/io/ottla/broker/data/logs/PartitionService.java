@@ -148,10 +148,7 @@ public final class PartitionService {
 
     /** The background work on all data folders. Safe from any thread. */
     public DiskJobs jobs() {
-        return partitions()
-                .tableOf(partitions().shards().getFirst())
-                .environment()
-                .jobs();
+        return partitions().jobs();
     }
 
     public SpaceHistory spaces() {

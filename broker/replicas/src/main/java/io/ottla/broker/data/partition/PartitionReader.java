@@ -34,6 +34,11 @@ public interface PartitionReader {
         return false;
     }
 
+    /** True if producers wait for this reader, as for a follower in sync. Its reads from the disk are never paced. */
+    default boolean isUrgent(Partition partition) {
+        return false;
+    }
+
     /** The partition is missing, or cannot be read. */
     void failed(ErrorCode error);
 

@@ -7,6 +7,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.log.environment.LogEnvironment;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,11 @@ public final class Partitions {
     /** The clock by which all shards go. */
     public ShardClock clock() {
         return shards.all().getFirst().clock();
+    }
+
+    /** The background work on all data folders. */
+    public DiskJobs jobs() {
+        return tables.getFirst().environment().jobs();
     }
 
     /** The shard that owns the name, even if no such partition exists. */

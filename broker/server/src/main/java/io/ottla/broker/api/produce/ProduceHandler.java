@@ -232,6 +232,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             ProduceRequest request,
             List<AppendReply> replies,
             Responder<ProduceResponse> responder) {
+        partitions.jobs().requests().answered(context.receivedAtMs(), context.requestBytes());
         quotas.produced(context, throttleTimeMs -> {
             try {
                 answer(context, request, replies, responder, throttleTimeMs);

@@ -1,0 +1,61 @@
+package io.ottla.storage.job;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The bytes a second that fresh requests leave to all background work on one disk. Each step pays afterwards, with a
+ * pause that ends after those of earlier steps. So the first step never waits, and no work starves. Any thread may call
+ * it.
+ */
+public final class DiskShare {
+    private static final long PAUSE_MAX_US = 5_000_000;
+
+    /** The time of a step counts towards its pause, up to this much. */
+    private static final long CREDIT_US = 50_000;
+
+    private final FreshRequests requests;
+    private final AtomicLong spentBytes = new AtomicLong();
+    private final AtomicLong paidUntilUs = new AtomicLong();
+    private volatile BackgroundRate rate;
+    private volatile boolean hasHeldBack;
+
+    DiskShare(FreshRequests requests, BackgroundRate rate) {
+        this.requests = requests;
+        this.rate = rate;
+    }
+
+    /** Counts a step that is done. Returns the pause before the caller's next one, in milliseconds. */
+    public long spend(long bytes) {
+        long nowMs = requests.steadyMs();
+        requests.evaluateIfDue(nowMs);
+        spentBytes.addAndGet(bytes);
+        if (bytes <= 0 || !isLimited()) {
+            return 0;
+        }
+        long nowUs = nowMs * 1_000;
+        long costUs = (long) (bytes * 1e6 / rate.limit());
+        long untilUs = paidUntilUs.updateAndGet(
+                paidUs -> Math.min(Math.max(paidUs, nowUs - CREDIT_US) + costUs, nowUs + PAUSE_MAX_US));
+        if (untilUs > nowUs) {
+            hasHeldBack = true;
+        }
+        return Math.max(0, untilUs - nowUs) / 1_000;
+    }
+
+    /** True while background work has to spare fresh requests. It should then take small steps. */
+    public boolean isLimited() {
+        return rate.limit() < BackgroundRate.UNLIMITED;
+    }
+
+    /** The time until all pauses so far are over. Others may prolong it, so wait for the result of {@link #spend}. */
+    public long pauseMs() {
+        return isLimited() ? Math.max(0, paidUntilUs.get() / 1_000 - requests.steadyMs()) : 0;
+    }
+
+    void adjust(BackgroundRate.Requests fresh, double seconds, boolean isSilent) {
+        BackgroundRate next =
+                rate.after(fresh, new BackgroundRate.Work(spentBytes.getAndSet(0) / seconds, hasHeldBack));
+        rate = isSilent ? next.withoutLimit() : next;
+        hasHeldBack = pauseMs() > 0;
+    }
+}
