@@ -1,6 +1,8 @@
 package io.ottla.storage.json;
 
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Reads the fields of a parsed object. A missing field, or one of another type, is an {@link IllegalArgumentException}. */
 public record JsonFields(Map<?, ?> values) {
@@ -18,6 +20,18 @@ public record JsonFields(Map<?, ?> values) {
 
     public JsonFields object(String name) {
         return new JsonFields(get(name, Map.class));
+    }
+
+    public List<String> texts(String name) {
+        List<?> all = get(name, List.class);
+        return all.stream().map(String.class::cast).toList();
+    }
+
+    public <T> List<T> objects(String name, Function<JsonFields, T> reader) {
+        List<?> all = get(name, List.class);
+        return all.stream()
+                .map(each -> reader.apply(new JsonFields((Map<?, ?>) each)))
+                .toList();
     }
 
     public String text(String name) {

@@ -1,15 +1,19 @@
 package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 
 /** A broker in this JVM, and a folder for its backup. */
 final class BackupSite implements AutoCloseable {
@@ -41,6 +45,26 @@ final class BackupSite implements AutoCloseable {
         CommandRun run = run(words);
         assertThat(run.exitCode()).as(run.toString()).isEqualTo(ExitCode.FAILED);
         return run.err();
+    }
+
+    /** Runs a step of the command, which waits for {@code event} when it prints these words. */
+    CommandRun runWith(String step, String words, Executable event) {
+        return CommandRun.of(
+                (out, err) -> new BackupProgram(
+                        new PrintStream(out, true, StandardCharsets.UTF_8) {
+                            @Override
+                            public void println(String line) {
+                                if (line.contains(words)) {
+                                    assertDoesNotThrow(event);
+                                }
+                                super.println(line);
+                            }
+                        },
+                        err),
+                "backup",
+                step,
+                "--path=" + folder,
+                "--bootstrap-server=" + site.broker.bootstrapServers());
     }
 
     void delete(String topic) throws Exception {

@@ -1,15 +1,12 @@
 package io.ottla.broker.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.testkit.Await;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +28,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,26 +86,6 @@ class DisturbedBackupTest {
         Path hidden = Files.move(pack, backup.folder.resolve("hidden"));
         assertThat(backup.fail("restore", "--topic", topic)).contains("unfinished");
         Files.move(hidden, pack);
-    }
-
-    /** Runs a step of the command, which waits for {@code event} when it prints these words. */
-    private CommandRun runWith(String step, String words, Executable event) {
-        return CommandRun.of(
-                (out, err) -> new BackupProgram(
-                        new PrintStream(out, true, UTF_8) {
-                            @Override
-                            public void println(String line) {
-                                if (line.contains(words)) {
-                                    assertDoesNotThrow(event);
-                                }
-                                super.println(line);
-                            }
-                        },
-                        err),
-                "backup",
-                step,
-                "--path=" + backup.folder,
-                "--bootstrap-server=" + site.broker.bootstrapServers());
     }
 
     private void deny(ResourceType type, String name, AclOperation operation) throws Exception {
@@ -188,7 +164,7 @@ class DisturbedBackupTest {
                 .all()
                 .get();
 
-        CommandRun run = runWith(
+        CommandRun run = backup.runWith(
                 "create",
                 "before any run saved them",
                 () -> Files.delete(backup.objects("index").getFirst()));
@@ -279,7 +255,7 @@ class DisturbedBackupTest {
         backup.delete("orders");
         backup.delete("other");
 
-        CommandRun run = runWith("restore", "have their offsets", () -> {
+        CommandRun run = backup.runWith("restore", "have their offsets", () -> {
             backup.delete("orders");
             restoreHalf("other=orders");
         });

@@ -106,6 +106,22 @@ class MirrorReverseTest {
     }
 
     @Test
+    void aTopicThatOnlyThisSiteHasIsNamedUntilItIsCopied() throws Exception {
+        copy(Map.of(), Map.of());
+        promote();
+        first.create("forgotten", Map.of());
+        first.send("forgotten", "a");
+        assertThat(reverse().out()).contains("only this cluster has", "forgotten");
+
+        assertThat(sites.succeed("start", "old", "--topics", "forgotten|typo")).contains("'typo'");
+        sites.awaitCopy("forgotten");
+        sites.succeed("promote", "old", "--topic", "forgotten", "--quiet-seconds", "0");
+        CommandRun again = reverse();
+        assertThat(again.err()).isEmpty();
+        assertThat(again.out()).doesNotContain("only this cluster has");
+    }
+
+    @Test
     void aTopicThatIsNoPromotedCopyIsRefused() throws Exception {
         copy(Map.of(), Map.of());
         assertRefused("Promote it there first");

@@ -89,6 +89,9 @@ final class MirrorSites implements AutoCloseable {
 
     /** A broker, and Kafka's clients for the first partition of its topics. */
     static final class Site {
+        /** Stands among the settings for the id of the new cluster. */
+        static final String CLUSTER_ID = "cluster.id";
+
         final Ottla broker;
         final Admin admin;
         private final Map<String, String> client;
@@ -104,7 +107,13 @@ final class MirrorSites implements AutoCloseable {
             if (settings.containsKey("log.dir")) {
                 builder.data(Path.of(settings.get("log.dir")));
             }
-            settings.forEach(builder::set);
+            settings.forEach((key, value) -> {
+                if (key.equals(CLUSTER_ID)) {
+                    builder.newClusterId(value);
+                } else {
+                    builder.set(key, value);
+                }
+            });
             this.broker = Ottla.start(builder.build());
             this.client = client;
             this.admin = Admin.create(client(Map.of()));

@@ -1,14 +1,15 @@
 package io.ottla.broker.cli.mirror;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.MirrorSums;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.SourceReport;
-import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.GapLines;
+import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,7 +93,9 @@ public final class MirrorStatus {
         List<Gap> gaps = keeper.stock().orElse(Stock.NONE).gaps();
         Set<String> ofGaps = gaps.stream().map(Gap::sentence).collect(Collectors.toSet());
         Stream<String> others = keeper.problems().stream().filter(problem -> !ofGaps.contains(problem));
-        return Stream.concat(others.map(problem -> "Problem: " + problem), StockLines.missing("Problem", gaps).stream())
+        return Stream.concat(
+                        others.map(problem -> "Problem: " + problem),
+                        GapLines.OF_MIRROR.missing("Problem", gaps).stream())
                 .toList();
     }
 

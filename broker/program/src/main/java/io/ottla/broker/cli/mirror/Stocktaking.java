@@ -1,12 +1,12 @@
 package io.ottla.broker.cli.mirror;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.PartitionReport;
-import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.GapLines;
+import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -88,11 +88,7 @@ final class Stocktaking {
         List<Gap> gaps = unaccepted(stockIn(survey));
         if (!gaps.isEmpty()) {
             tell(survey, topics);
-            throw new LastingException("applications may need what is missing: "
-                    + gaps.getFirst().sentence()
-                    + (gaps.size() > 1 ? " (the first of " + Words.some(gaps.size(), "gap") + ")" : "") + ". " + state
-                    + " Follow the advice above, and repeat the command. Or go on without it, by adding: --accept "
-                    + ShellWord.of(StockLines.acceptance(gaps)));
+            throw GapLines.refusal(gaps, state);
         }
     }
 
@@ -117,18 +113,14 @@ final class Stocktaking {
 
     void tell(Survey survey, List<MirrorCluster.Topic> topics) {
         if (tellArrived(survey, topics)) {
-            List<Gap> accepted = told.gaps().stream()
-                    .filter(gap -> gap.isAmong(order.accepted()))
-                    .toList();
-            StockLines.givenUp("Accepted", accepted).forEach(say);
-            StockLines.missing("Missing", unaccepted(told)).forEach(say);
+            GapLines.OF_MIRROR.all(told.gaps(), order.accepted()).forEach(say);
         }
     }
 
     /** Tells the last stock, for a promotion that cannot wait for anything. */
     void tellLast(Survey survey, List<MirrorCluster.Topic> topics) {
         if (tellArrived(survey, topics)) {
-            StockLines.givenUp("Missing", told.gaps()).forEach(say);
+            GapLines.OF_MIRROR.givenUp("Missing", told.gaps()).forEach(say);
         }
     }
 
@@ -147,7 +139,7 @@ final class Stocktaking {
         } else {
             say.accept("The last stock is " + Words.span(told.ageMs()) + " old. " + StockLines.arrived(topics, told));
         }
-        StockLines.notes(remarks).forEach(say);
+        GapLines.OF_MIRROR.notes(remarks).forEach(say);
         return isTaken;
     }
 

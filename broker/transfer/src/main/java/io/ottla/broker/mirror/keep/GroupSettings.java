@@ -1,10 +1,11 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.regex.Pattern;
  * was copied, since an operator may have added keys that the source cannot have. For one thread.
  */
 final class GroupSettings {
-    private static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
 
     /** The keys that each group had at the source when it was last read. */
     private final Map<String, Set<String>> copiedKeys = new HashMap<>();
@@ -50,7 +50,7 @@ final class GroupSettings {
             if (reply.isOk()) {
                 Map<String, String> wanted = reply.value().values(reply.value()::isOwn);
                 store(round, id, group, wanted);
-                deadLetterTopics.compute(id, (any, none) -> wanted.get(DEAD_LETTERS));
+                deadLetterTopics.compute(id, (any, none) -> wanted.get(ReadingGroup.DEAD_LETTERS));
             } else if (group.isVital()) {
                 round.failed(
                         reply,

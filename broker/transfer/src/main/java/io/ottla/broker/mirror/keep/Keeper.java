@@ -2,14 +2,15 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.KeeperReport;
-import io.ottla.broker.mirror.report.Stock;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.HiddenNames;
+import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.BrokerRegistration;
@@ -225,9 +226,8 @@ public final class Keeper {
             new TopicCopies(round, environment.random(), environment.nowMs().getAsLong()).copySettings();
             Map<String, String> deadLetterTopics = groupSettings.copy(round, groups);
             new LeftTopics(round, groups).find(deadLetterTopics);
-            HiddenNames hidden = HiddenNames.of(round);
-            hidden.findAll(round.choice, round.followedTopics());
-            hidden.findChangelogs(groups.all());
+            HiddenNames hidden = round.findHidden(round.choice, round.followedTopics());
+            hidden.changelogs(groups.readers()).forEach(round.findings::lack);
             new LeftAccess(round, Optional.ofNullable(environment.users().get(name))).find(hidden.acls());
             new LowerLimits(round).find();
         } catch (IOException e) {

@@ -1,12 +1,13 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.image.ClientQuotasImage;
 import io.ottla.controller.image.SecurityImage;
@@ -109,11 +110,7 @@ record LeftAccess(Round round, Optional<String> ownUser) {
                 .sorted()
                 .toList();
         if (offersScram()) {
-            missing.forEach(user -> round.findings.lack(Gap.Kind.USER.gap(
-                    user,
-                    mirrors,
-                    "the user " + user + " has a password for SCRAM at the source, and none here",
-                    "Passwords cannot be copied. Create the user here.")));
+            missing.forEach(user -> round.findings.lack(TargetStock.missingUser(user, mirrors)));
         } else if (!missing.isEmpty()) {
             round.findings.remark(
                     mirrors, "these users log in to the source by SCRAM, which is off here: " + Names.shown(missing));

@@ -1,36 +1,23 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Concerned;
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.observe.status.Names;
-import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.NeededTopics;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Finds the source's topics that have no mirror, and tells those apart that the readers of the mirrors need. For one use. */
 final class LeftTopics {
-    /** The ends that Kafka Streams gives its internal topics. Those in "-topic" belong to joins by a foreign key. */
-    private static final Pattern OF_STREAMS = Pattern.compile(
-            ".+-(changelog|repartition|subscription-(registration|response)-topic|SUBSCRIPTION-[A-Z]+-\\d+-topic)");
-
     /** Each gap repeats its advice, so that names no more topics than fit into this. */
     private static final int NAMED_CHARACTERS_MAX = 2_000;
 
     private final Round round;
     private final SourceGroups groups;
-    private final Map<String, Need> needs = new TreeMap<>();
-
-    /** @param mirrors those whose promotion needs the topic */
-    private record Need(String reason, Set<String> mirrors) {}
+    private final Map<String, NeededTopics.Need> needs = new TreeMap<>();
 
     LeftTopics(Round round, SourceGroups groups) {
         this.round = round;
@@ -43,7 +30,7 @@ final class LeftTopics {
                 .map(topic -> topic.name())
                 .filter(name -> !name.startsWith("__") && !hasMirror(name))
                 .toList();
-        findNeeds(left, deadLetterTopics);
+        needs.putAll(NeededTopics.among(left, round.followedTopics(), groups.readers(), deadLetterTopics));
         Predicate<String> isWanted = round.choice.wantedTopics();
         // A start refuses a name that is taken here, and the operator may want to keep that topic.
         List<String> free = left.stream()
@@ -76,53 +63,8 @@ final class LeftTopics {
                                 .isPresent());
     }
 
-    private void findNeeds(List<String> left, Map<String, String> deadLetterTopics) {
-        Map<String, SourceGroups.Group> readers = new HashMap<>();
-        groups.all().stream()
-                .filter(group -> !group.topics().isEmpty())
-                .forEach(group -> readers.put(group.id(), group));
-        Set<String> ids = groups.ids();
-        for (String name : left) {
-            applicationOf(name, ids)
-                    .map(readers::get)
-                    .ifPresent(group -> need(name, "belongs to the Streams application " + group.id(), group.topics()));
-        }
-        for (SourceGroups.Group group : groups.all()) {
-            if (readers.containsKey(group.id())) {
-                group.otherTopics().forEach(name -> need(name, "is read by the group " + group.id(), group.topics()));
-                Optional.ofNullable(deadLetterTopics.get(group.id()))
-                        .ifPresent(name -> need(
-                                name.strip(), "takes the dead letters of the group " + group.id(), group.topics()));
-            }
-        }
-        // A registry here may have the same ids for other schemas.
-        if (!round.followedTopics().isEmpty()) {
-            need(SchemaTopic.NAME, "has the schemas of a registry", round.followedTopics());
-        }
-    }
-
-    /** Of the groups {@code app} and {@code app-two}, the second has the topic {@code app-two-counts-changelog}. */
-    private static Optional<String> applicationOf(String topic, Set<String> ids) {
-        if (OF_STREAMS.matcher(topic).matches()) {
-            for (int end = topic.lastIndexOf('-'); end > 0; end = topic.lastIndexOf('-', end - 1)) {
-                if (ids.contains(topic.substring(0, end))) {
-                    return Optional.of(topic.substring(0, end));
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private void need(String topic, String reason, Collection<String> mirrors) {
-        Set<String> concerned = needs.computeIfAbsent(topic, any -> new Need(reason, new TreeSet<>()))
-                .mirrors();
-        mirrors.stream()
-                .takeWhile(any -> concerned.size() <= Concerned.NAMED_MAX)
-                .forEach(concerned::add);
-    }
-
     private void noteChosen(String name) {
-        Set<String> mirrors = needs.containsKey(name) ? needs.get(name).mirrors() : Set.of();
+        Set<String> mirrors = needs.containsKey(name) ? needs.get(name).concerned() : Set.of();
         if (round.topic(name) != null) {
             round.findings.lack(Gap.Kind.TOPIC.gap(
                     name,
@@ -136,9 +78,7 @@ final class LeftTopics {
     }
 
     private void noteNeeded(String name, String advice) {
-        Need need = needs.get(name);
-        round.findings.lack(Gap.Kind.TOPIC.gap(
-                name, need.mirrors(), "the topic " + name + " is not copied, but " + need.reason(), advice));
+        round.findings.lack(needs.get(name).gap("is not copied", advice));
     }
 
     private String adviceToAdd(List<String> names) {

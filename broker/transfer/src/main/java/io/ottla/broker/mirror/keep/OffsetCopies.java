@@ -1,12 +1,12 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;

@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ConfigResource;
@@ -112,7 +113,13 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
 
     /** The groups themselves are not read, which would take too long on a large source. */
     private static List<String> warnings(Round round, MirrorChoice choice, Set<String> topics) throws IOException {
-        HiddenNames.of(round).findAll(choice, topics);
+        round.findHidden(choice, topics);
+        // If nothing stays behind, such a part is meant for later topics.
+        boolean leavesSome = round.sourceTopics().stream()
+                .anyMatch(topic -> !topic.name().startsWith("__") && !topics.contains(topic.name()));
+        if (!topics.isEmpty() && leavesSome) {
+            PatternParts.unmatchedTopics(choice.topics().orElseThrow(), topics).ifPresent(round.findings::lack);
+        }
         var described = Configs.describe(
                 round.source, topics.stream().map(ConfigResource::topic).toList(), null);
         List<String> hasty = SourceSettings.sort(round, described).entrySet().stream()

@@ -1,7 +1,10 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.report.MirrorPlan;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.TopicImage;
@@ -35,7 +38,27 @@ record ReversalPlanner(Round round, long nowMs) {
                 round.problem(Reversals.describeFailure(name, e));
             }
         }
+        findOwnTopics();
         return reversals;
+    }
+
+    /** Such a topic stays writable here, and the applications at the source lack its records. */
+    private void findOwnTopics() throws IOException {
+        List<String> own = Topics.all(round.own).topics().stream()
+                .map(topic -> topic.name())
+                .filter(name -> !name.startsWith("__")
+                        && !round.sourceShows(name)
+                        && !round.view.settingsOf(name).isReadOnly())
+                .sorted()
+                .toList();
+        if (!own.isEmpty()) {
+            round.findings.lack(
+                    Gap.Kind.TOPIC.gap(
+                            "",
+                            List.of(),
+                            "only this cluster has these topics, which stay as they are: " + Names.shown(own),
+                            "If applications need them at the other site, copy them by 'ottla mirror start' and 'promote' there. Then repeat this command."));
+        }
     }
 
     private TopicMirror.Source sourceFor(TopicLogs theirs, Map<String, String> settings) throws IOException {

@@ -1,14 +1,17 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Findings;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -118,6 +121,18 @@ final class Round {
 
     boolean follows(String name) {
         return originOf(name).isPresent() && !mirrors.get(name).isPromoted();
+    }
+
+    /** Notes the gaps of a choice whose groups or topics the source may hide. */
+    HiddenNames findHidden(MirrorChoice chosen, Collection<String> topics) throws IOException {
+        var hidden =
+                new HiddenNames(source, this::sourceShows, AclCopies.tryRead(source), HiddenNames.Wording.OF_MIRROR);
+        hidden.groups(chosen.groups(), topics).ifPresent(findings::lack);
+        if (chosen.topics().isPresent()) {
+            hidden.topics(chosen.topics().get(), any -> false).ifPresent(findings::lack);
+        }
+        hidden.schemas(topics).ifPresent(gap -> findings.remark(topics, gap.sentence()));
+        return hidden;
     }
 
     void problem(String sentence) {

@@ -1,12 +1,13 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BackupMark;
-import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.NameRange;
+import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -45,8 +46,6 @@ final class SourceGroups {
      * @param otherTopics all others in which it has offsets
      */
     record Group(Groups.Listed listed, List<GroupOffsets.Row> rows, Set<String> topics, Set<String> otherTopics) {
-        /** Kafka Streams commits a version, 1 or 2, and a timestamp with each offset, in Base64. */
-        private static final Pattern METADATA_OF_STREAMS = Pattern.compile("A[Q-Za-v][A-Za-z0-9+/]{10,}=*");
 
         String id() {
             return listed.id();
@@ -63,10 +62,7 @@ final class SourceGroups {
 
         boolean isOfStreams() {
             return listed.type().equalsIgnoreCase("streams")
-                    || rows.stream()
-                            .map(row -> row.offset().metadata())
-                            .anyMatch(text -> text != null
-                                    && METADATA_OF_STREAMS.matcher(text).matches());
+                    || rows.stream().map(GroupOffsets.Row::offset).anyMatch(ReadingGroup::isCommitOfStreams);
         }
 
         boolean hasOffsets() {
@@ -119,17 +115,14 @@ final class SourceGroups {
         return found;
     }
 
-    /** The ids of the groups that the source shows, chosen or not. */
-    Set<String> ids() {
-        Set<String> ids = new HashSet<>(unwanted);
-        found.forEach(group -> ids.add(group.id()));
-        return ids;
-    }
-
-    /** True if the source refuses the offsets of this group, which need not exist. Any broker checks the right first. */
-    static boolean isHidden(BrokerCalls source, String id) throws IOException {
-        return GroupOffsets.commitsOf(source, BrokerCalls.ANY, List.of(id)).values().stream()
-                .anyMatch(Reply::isForbidden);
+    /** The groups that the source shows. One that is not chosen counts as reading nothing. */
+    List<ReadingGroup> readers() {
+        return Stream.concat(
+                        found.stream()
+                                .map(group -> new ReadingGroup(
+                                        group.id(), group.topics(), group.otherTopics(), group.isOfStreams())),
+                        unwanted.stream().map(id -> new ReadingGroup(id, Set.of(), Set.of(), false)))
+                .toList();
     }
 
     private void checkLeaders() {

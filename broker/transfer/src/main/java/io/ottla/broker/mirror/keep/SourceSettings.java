@@ -1,9 +1,9 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Gap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

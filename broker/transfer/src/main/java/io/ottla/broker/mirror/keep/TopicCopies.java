@@ -2,12 +2,12 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.api.topic.GrowthField;
 import io.ottla.broker.api.topic.RestoreField;
-import io.ottla.broker.mirror.report.Gap;
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;

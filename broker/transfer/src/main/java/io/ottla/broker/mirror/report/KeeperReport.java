@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.report;
 
+import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import java.util.List;
@@ -57,10 +58,10 @@ public record KeeperReport(
         json.object("leftRecords").values().forEach((topic, count) -> left.put((String) topic, (Long) count));
         return new KeeperReport(
                 json.number("roundAgeMs"),
-                MirrorField.texts(json, "unsettledTopics"),
-                MirrorField.texts(json, "activeGroups"),
+                json.texts("unsettledTopics"),
+                json.texts("activeGroups"),
                 left,
-                MirrorField.texts(json, "problems"),
+                json.texts("problems"),
                 json.has("stock") ? Optional.of(Stock.of(json.object("stock"))) : Optional.empty());
     }
 }

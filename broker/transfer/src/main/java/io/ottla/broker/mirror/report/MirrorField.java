@@ -2,6 +2,7 @@ package io.ottla.broker.mirror.report;
 
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
@@ -10,9 +11,7 @@ import io.ottla.wire.io.RawTaggedField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * A tagged field of DescribeCluster, by which a command asks a broker about mirrors. Both ways, it holds a JSON object.
@@ -48,7 +47,7 @@ public final class MirrorField {
                 .put("stock", extras.withStock())
                 .put("renew", extras.renewed().orElse(null));
         return read(Nodes.ownFields(broker, of(question)))
-                .map(json -> objects(json, "sources", SourceReport::of))
+                .map(json -> json.objects("sources", SourceReport::of))
                 .orElse(List.of());
     }
 
@@ -115,17 +114,5 @@ public final class MirrorField {
             }
         }
         return Optional.empty();
-    }
-
-    static List<String> texts(JsonFields json, String name) {
-        return ((List<?>) json.get(name, List.class))
-                .stream().map(String.class::cast).toList();
-    }
-
-    static <T> List<T> objects(JsonFields json, String name, Function<JsonFields, T> reader) {
-        return ((List<?>) json.get(name, List.class))
-                .stream()
-                        .map(each -> reader.apply(new JsonFields((Map<?, ?>) each)))
-                        .toList();
     }
 }

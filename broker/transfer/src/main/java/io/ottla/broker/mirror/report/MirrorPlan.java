@@ -66,9 +66,9 @@ public record MirrorPlan(
         return new MirrorPlan(
                 json.text("clusterId"),
                 topics,
-                MirrorField.texts(json, "users"),
-                MirrorField.texts(json, "problems"),
-                json.has("warnings") ? MirrorField.texts(json, "warnings") : List.of(),
-                json.has("reversals") ? MirrorField.objects(json, "reversals", Reversal::of) : List.of());
+                json.texts("users"),
+                json.texts("problems"),
+                json.has("warnings") ? json.texts("warnings") : List.of(),
+                json.has("reversals") ? json.objects("reversals", Reversal::of) : List.of());
     }
 }

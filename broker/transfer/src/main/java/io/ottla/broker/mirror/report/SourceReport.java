@@ -41,7 +41,7 @@ public record SourceReport(
         return new SourceReport(
                 json.text("name"),
                 json.text("pattern"),
-                MirrorField.objects(json, "partitions", PartitionReport::of),
+                json.objects("partitions", PartitionReport::of),
                 json.has("keeper") ? Optional.of(KeeperReport.of(json.object("keeper"))) : Optional.empty());
     }
 }

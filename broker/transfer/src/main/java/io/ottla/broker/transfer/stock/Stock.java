@@ -1,4 +1,4 @@
-package io.ottla.broker.mirror.report;
+package io.ottla.broker.transfer.stock;
 
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
@@ -33,7 +33,7 @@ public record Stock(
         }
 
         static Entry of(JsonFields json) {
-            return new Entry(json.text("text"), MirrorField.texts(json, "topics"));
+            return new Entry(json.text("text"), json.texts("topics"));
         }
     }
 
@@ -60,7 +60,7 @@ public record Stock(
                 remarks.stream().filter(isKept).toList());
     }
 
-    JsonObject toJson() {
+    public JsonObject toJson() {
         return new JsonObject()
                 .put("ageMs", ageMs)
                 .putTexts("topics", topics)
@@ -71,14 +71,14 @@ public record Stock(
                 .put("remarks", remarks, Entry::toJson);
     }
 
-    static Stock of(JsonFields json) {
+    public static Stock of(JsonFields json) {
         return new Stock(
                 json.number("ageMs"),
-                MirrorField.texts(json, "topics"),
-                MirrorField.objects(json, "groups", Entry::of),
-                MirrorField.objects(json, "configuredGroups", Entry::of),
+                json.texts("topics"),
+                json.objects("groups", Entry::of),
+                json.objects("configuredGroups", Entry::of),
                 json.integer("acls"),
-                MirrorField.objects(json, "gaps", Gap::of),
-                MirrorField.objects(json, "remarks", Entry::of));
+                json.objects("gaps", Gap::of),
+                json.objects("remarks", Entry::of));
     }
 }

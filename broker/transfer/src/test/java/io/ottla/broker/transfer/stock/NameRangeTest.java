@@ -1,4 +1,4 @@
-package io.ottla.broker.mirror.keep;
+package io.ottla.broker.transfer.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

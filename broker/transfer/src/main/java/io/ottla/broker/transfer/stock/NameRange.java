@@ -1,4 +1,4 @@
-package io.ottla.broker.mirror.keep;
+package io.ottla.broker.transfer.stock;
 
 import io.ottla.broker.observe.status.Names;
 import java.util.ArrayList;
@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  *
  * @param isPrefix false if it is only this name
  */
-record NameRange(String text, boolean isPrefix) {
+public record NameRange(String text, boolean isPrefix) {
     /** The plain characters at the beginning of a pattern. A single dot in a name is meant as a dot. */
     private static final Pattern PLAIN = Pattern.compile("\\^?((?:(?:[^\\\\\\[({*+?^$]|\\\\\\W)(?![*+?{]))*+)");
 
     /** Returns ranges that hold all names that a regular expression matches, and maybe more. */
-    static List<NameRange> of(String pattern) {
+    public static List<NameRange> of(String pattern) {
         return alternativesOf(pattern).stream()
                 .map(NameRange::around)
                 .distinct()
@@ -51,7 +51,7 @@ record NameRange(String text, boolean isPrefix) {
                 text, text.isEmpty() || !alternative.substring(plain.end()).matches("\\$?"));
     }
 
-    boolean holds(String name) {
+    public boolean holds(String name) {
         return isPrefix ? name.startsWith(text) : name.equals(text);
     }
 
@@ -60,7 +60,7 @@ record NameRange(String text, boolean isPrefix) {
         return isPrefix ? text + "ottla-mirror-probe" : text;
     }
 
-    static String shown(List<NameRange> ranges) {
+    public static String shown(List<NameRange> ranges) {
         return Names.shown(
                 ranges.stream().map(range -> "'" + range.shown() + "'").toList());
     }

@@ -1,7 +1,8 @@
-package io.ottla.broker.mirror.report;
+package io.ottla.broker.transfer.stock;
 
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A thing of the source that applications may need, and that this cluster lacks. A planned promotion refuses until it
- * has arrived, or the operator accepts its name.
+ * A thing of the source that applications may need, and that a mirror, a point or a restore lacks.
+ * The operator accepts it by its name.
  *
  * @param name the id of its {@link Kind}, and for most kinds a colon and its subject. Several gaps may share a name
- * @param topics the {@link Concerned} mirrors. The promotion of the whole source has to do with all gaps
+ * @param topics the {@link Concerned} topics. A promotion or restore of all topics has to do with all gaps
  * @param sentence says what is missing
  * @param advice says how to make it arrive
  */
@@ -33,7 +34,16 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         TOPIC_SETTINGS,
         GROUP_SETTINGS,
         ACLS,
-        USER;
+        USER,
+        HIDDEN_SCHEMAS,
+        UNMATCHED_TOPICS,
+        FORMER_TOPICS,
+        QUOTAS,
+        PASSWORDS,
+        DELAYED,
+        TOMBSTONES,
+        RIGHTS,
+        UNCHECKED;
 
         public String id() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -56,7 +66,21 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         boolean isFault() {
             return switch (this) {
                 case GROUP, HIDDEN_GROUPS, SETTING, TOPIC_SETTINGS, GROUP_SETTINGS -> true;
-                case TOPIC, HIDDEN_TOPICS, HIDDEN_CHANGELOGS, UNMATCHED_GROUPS, ACLS, USER -> false;
+                case TOPIC,
+                        HIDDEN_TOPICS,
+                        HIDDEN_CHANGELOGS,
+                        UNMATCHED_GROUPS,
+                        ACLS,
+                        USER,
+                        HIDDEN_SCHEMAS,
+                        UNMATCHED_TOPICS,
+                        FORMER_TOPICS,
+                        QUOTAS,
+                        PASSWORDS,
+                        DELAYED,
+                        TOMBSTONES,
+                        RIGHTS,
+                        UNCHECKED -> false;
             };
         }
     }
@@ -70,7 +94,25 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         return kindIn(name);
     }
 
-    /** True for a gap of which {@code ottla status} warns. */
+    public boolean is(Kind other) {
+        return kind().equals(other.id());
+    }
+
+    /** The topic, group or user in its name; empty for a kind with only one gap. */
+    public String subject() {
+        return URLDecoder.decode(name.substring(Math.min(name.length(), kind().length() + 1)), StandardCharsets.UTF_8);
+    }
+
+    public boolean concerns(Collection<String> some) {
+        return !some.isEmpty() && Concerned.isAnyOf(some, topics);
+    }
+
+    /** The same gap, for a command that has other means. */
+    public Gap advising(String other) {
+        return new Gap(name, topics, sentence, other);
+    }
+
+    /** True for a mirror's gap of which {@code ottla status} warns. */
     public boolean isFault() {
         return Kind.in(name).filter(Kind::isFault).isPresent();
     }
@@ -88,7 +130,7 @@ public record Gap(String name, List<String> topics, String sentence, String advi
                 .put("advice", advice);
     }
 
-    static Gap of(JsonFields json) {
-        return new Gap(json.text("name"), MirrorField.texts(json, "topics"), json.text("problem"), json.text("advice"));
+    public static Gap of(JsonFields json) {
+        return new Gap(json.text("name"), json.texts("topics"), json.text("problem"), json.text("advice"));
     }
 }

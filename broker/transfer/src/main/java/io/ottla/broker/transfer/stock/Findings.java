@@ -1,15 +1,12 @@
-package io.ottla.broker.mirror.keep;
+package io.ottla.broker.transfer.stock;
 
-import io.ottla.broker.mirror.report.Concerned;
-import io.ottla.broker.mirror.report.Gap;
-import io.ottla.broker.mirror.report.Stock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** Collects a {@link Stock} during one round. For one thread. */
-final class Findings {
+public final class Findings {
     private final List<Stock.Entry> groups = new ArrayList<>();
     private final List<Stock.Entry> configuredGroups = new ArrayList<>();
     private final List<Gap> gaps = new ArrayList<>();
@@ -17,36 +14,36 @@ final class Findings {
     private int acls;
     private boolean isInDoubt;
 
-    void offsetsArrived(String group, Collection<String> topics) {
+    public void offsetsArrived(String group, Collection<String> topics) {
         groups.add(new Stock.Entry(group, List.copyOf(topics)));
     }
 
-    void settingsArrived(String group, Collection<String> topics) {
+    public void settingsArrived(String group, Collection<String> topics) {
         configuredGroups.add(new Stock.Entry(group, Concerned.of(topics)));
     }
 
-    void aclsArrived(int count) {
+    public void aclsArrived(int count) {
         acls = count;
     }
 
-    void lack(Gap gap) {
+    public void lack(Gap gap) {
         gaps.add(gap);
     }
 
-    void remark(Collection<String> topics, String sentence) {
+    public void remark(Collection<String> topics, String sentence) {
         remarks.add(new Stock.Entry(sentence, Concerned.of(topics)));
     }
 
     /** Notes that a question has got no answer, but may get one later. The round then yields no stock. */
-    void doubt() {
+    public void doubt() {
         isInDoubt = true;
     }
 
-    List<Gap> gaps() {
+    public List<Gap> gaps() {
         return List.copyOf(gaps);
     }
 
-    Optional<Stock> toStock(List<String> topics) {
+    public Optional<Stock> toStock(List<String> topics) {
         return isInDoubt
                 ? Optional.empty()
                 : Optional.of(new Stock(

@@ -1,4 +1,4 @@
-package io.ottla.broker.mirror.report;
+package io.ottla.broker.transfer.stock;
 
 import java.util.Collection;
 import java.util.Collections;
