@@ -276,6 +276,11 @@ public final class LogCuts {
                 nowMs);
     }
 
+    /** The file of a repair that tells of the most committed records. */
+    public Optional<CutFile> furthestRepairFile() {
+        return files().stream().filter(LogCuts::isOfRepair).max(Comparator.comparingLong(CutFile::highWatermark));
+    }
+
     /** The size of the files of repairs. Asks the disk for each. */
     public long repairBytes() {
         return guard.runRepeatable("reading", () -> {

@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CutFile;
@@ -190,5 +191,17 @@ public final class ShardFollower implements PartitionWatcher {
 
     KeptRecords kept() {
         return kept;
+    }
+
+    /** Asks the leader if it has the committed records of a cut file. Calls {@code then} with false if it gives no answer. */
+    public void askIfLeaderHas(Partition partition, CutFile file, Consumer<Boolean> then) {
+        Leadership led = partition.leadership();
+        leaders.endOfEpoch(
+                led.leaderId(),
+                partition.name(),
+                led.epoch(),
+                file.committedEpoch(),
+                (outcome, turn) -> then.accept(
+                        outcome instanceof Outcome.Answered<Long> end && end.response() >= file.highWatermark()));
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.job.JobKind;
+import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class CopyRoom {
     /** The leader's log may be larger than the old one, and other logs grow meanwhile. */
     private static final int MARGIN_SHARE = 4;
 
+    private static final long QUESTION_PAUSE_MS = 1_000;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Partition partition;
@@ -48,11 +50,15 @@ final class CopyRoom {
     private long aloneSinceMs = NEVER;
     private boolean goesFirst;
     private boolean isCopying;
+    private long nextQuestionMs;
+    /** The last leader epoch whose leader had the committed records of the cut files. */
+    private int confirmedEpoch = -1;
 
     CopyRoom(Partition partition, RepairTools tools, ShardTurn turn) {
         this.partition = partition;
         this.tools = tools;
         this.turn = turn;
+        this.nextQuestionMs = turn.steadyMs();
     }
 
     /** True from the cut until the replica is in sync, and the cut files are gone. */
@@ -147,13 +153,24 @@ final class CopyRoom {
         long availableBytes = job.availableBytes();
         boolean isTight = availableBytes < restBytes + marginBytes() / 2;
         contentMs = isTight && !now.hasSoundOthers() ? contentMs : turn.steadyMs();
-        if (isTight && hasOld && isCompacted() && !now.isInSync() && canDoWithoutOld(now)) {
+        if (isTight && hasOld && isCompacted() && !now.isInSync() && canDoWithoutOld(now) && leaderHasOld()) {
             dropOld(() -> {});
         }
         // The follower copies whatever the budget says, so the job takes what is there and keeps its place.
         job.reached(copiedBytes);
         job.needs(copiedBytes + Math.clamp(availableBytes, 0, restBytes + marginBytes()), expectedBytes);
         job.mayRun(turn.steadyMs());
+    }
+
+    /** After an unclean election, the cut files may be the last copy. Asks the leader, and is false until it has answered. */
+    private boolean leaderHasOld() {
+        int epoch = partition.leadership().epoch();
+        if (confirmedEpoch != epoch && partition.leadership().leaderId() >= 0 && turn.steadyMs() >= nextQuestionMs) {
+            nextQuestionMs = turn.steadyMs() + QUESTION_PAUSE_MS;
+            CutFile file = partition.log().cuts().furthestRepairFile().orElseThrow();
+            tools.follower().askIfLeaderHas(partition, file, has -> confirmedEpoch = has ? epoch : confirmedEpoch);
+        }
+        return confirmedEpoch == epoch;
     }
 
     private void dropOld(Runnable then) {

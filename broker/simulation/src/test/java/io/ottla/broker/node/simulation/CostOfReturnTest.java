@@ -215,13 +215,7 @@ class CostOfReturnTest {
         leaveAfter(0);
         absence.compactWithoutIt();
         new DiskFaults(cluster).empty(cluster.host(3));
-        partition.configure("follower.replication.throttled.replicas", "*");
-        cluster.operator()
-                .configure(
-                        new ConfigResource(ConfigResource.Type.BROKER, ""),
-                        "follower.replication.throttled.rate",
-                        "20000");
-        cluster.run(200);
+        throttleCopies();
 
         long bytes = bytesOfReturn(() -> {
             awaitUnfinishedCopyOf(20);
@@ -232,6 +226,59 @@ class CostOfReturnTest {
         });
 
         assertThat(bytes).isLessThan(oneCopy());
+    }
+
+    @Test
+    void ifRoomRunsOutDuringACopyTheOldFilesGo() {
+        interruptCopyAndLeaveLittleRoom();
+
+        partition.start(3);
+
+        partition.await(
+                "the old files have gone", () -> !partition.log(3).cuts().awaitsRepair());
+        assertThat(partition.state().isr().toList()).doesNotContain(3);
+    }
+
+    @Test
+    void theOldFilesStayIfTheOtherReplicasHaveLostTheirRecordsMeanwhile() {
+        interruptCopyAndLeaveLittleRoom();
+        partition.configure("unclean.leader.election.enable", "true");
+        cluster.log().expectFindings();
+        for (int node : List.of(1, 2)) {
+            Path folder = partition.log(node).folder();
+            cluster.host(node).kill();
+            partition.files(node).delete(folder);
+        }
+        List.of(1, 2).forEach(node -> cluster.host(node).start());
+        cluster.run(30_000);
+        IntStream.range(0, 20).forEach(key -> partition.append(old(key)));
+
+        partition.start(3);
+        partition.awaitSound();
+
+        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.firstOffset() == 99);
+    }
+
+    private void interruptCopyAndLeaveLittleRoom() {
+        found(0);
+        leaveAfter(100);
+        absence.compactWithoutIt();
+        throttleCopies();
+        partition.start(3);
+        partition.await("the log is cut", () -> partition.log(3).cuts().awaitsRepair());
+        awaitUnfinishedCopyOf(2);
+        cluster.host(3).kill();
+        cluster.host(3).disk().leaveRoomFor(SimulatedHost.VOLUME_BYTES / 10);
+    }
+
+    private void throttleCopies() {
+        partition.configure("follower.replication.throttled.replicas", "*");
+        cluster.operator()
+                .configure(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""),
+                        "follower.replication.throttled.rate",
+                        "20000");
+        cluster.run(200);
     }
 
     private void awaitUnfinishedCopyOf(int batches) {
