@@ -97,8 +97,9 @@ final class Application {
         thread.interrupt();
     }
 
+    /** Groups keep their pace. A poll brings one remote segment, so retention would overtake a slower reader. */
     int slowdown() {
-        return stage.slowdown();
+        return workload instanceof Follower ? 1 : stage.slowdown();
     }
 
     String name() {
