@@ -100,7 +100,7 @@ sealed interface Contestant {
 
         @Override
         public Target create(TargetSettings settings) {
-            return new OttlaProcess(settings, home);
+            return new OttlaProcess(settings, home, List.of());
         }
     }
 

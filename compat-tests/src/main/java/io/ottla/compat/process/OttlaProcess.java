@@ -11,12 +11,19 @@ import java.util.Properties;
 /** Ottla, started from its packaged distribution as a user would. For use by one thread. */
 public final class OttlaProcess extends BrokerProcess {
     private final Path home;
+    private final List<String> javaOptions;
     private Path propertiesFile;
 
     /** @param home the unpacked distribution */
     public OttlaProcess(TargetSettings settings, Path home) {
+        this(settings, home, optionsOfTests(settings));
+    }
+
+    /** @param javaOptions replace the options that the JVMs of tests get */
+    public OttlaProcess(TargetSettings settings, Path home, List<String> javaOptions) {
         super(settings);
         this.home = home;
+        this.javaOptions = List.copyOf(javaOptions);
     }
 
     @Override
@@ -38,8 +45,8 @@ public final class OttlaProcess extends BrokerProcess {
     @Override
     List<String> command() {
         List<String> command = new ArrayList<>();
-        if (!javaOptions().isEmpty()) {
-            command.addAll(List.of("env", "OTTLA_OPTS=" + String.join(" ", javaOptions())));
+        if (!javaOptions.isEmpty()) {
+            command.addAll(List.of("env", "OTTLA_OPTS=" + String.join(" ", javaOptions)));
         }
         if (!settings().ottlaHeap().isEmpty()) {
             command.addAll(List.of("env", "OTTLA_HEAP=" + settings().ottlaHeap()));
@@ -53,13 +60,13 @@ public final class OttlaProcess extends BrokerProcess {
         return command;
     }
 
-    private List<String> javaOptions() {
+    private static List<String> optionsOfTests(TargetSettings settings) {
         List<String> options = new ArrayList<>();
         if (Tier.hasCheapStarts()) {
             // A broker that lives for seconds would spend most of its CPU time in the second compiler.
             options.add("-XX:TieredStopAtLevel=1");
         }
-        if ("2".equals(settings().properties().get("node.id"))) {
+        if ("2".equals(settings.properties().get("node.id"))) {
             // Each cluster has a node with many shards and loops, whatever machine runs the test.
             options.add("-XX:ActiveProcessorCount=16");
         }
