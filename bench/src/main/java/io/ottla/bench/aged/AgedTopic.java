@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A topic with old records, and a replica of each partition on each node.
+ * A topic with old records.
  *
  * @param logs the recipe of each partition
  */

@@ -74,7 +74,9 @@ public final class Aging {
         Map<TopicPartition, Long> cleanedOffsets = new LinkedHashMap<>();
         for (AgedTopic topic : topics) {
             for (TopicPartition partition : topic.partitions()) {
-                List<Path> replicas = replicas(dataFolders, partition);
+                List<Path> replicas = replicas(dataFolders, partition).stream()
+                        .filter(Files::exists)
+                        .toList();
                 for (Path replica : replicas) {
                     empty(replica);
                 }

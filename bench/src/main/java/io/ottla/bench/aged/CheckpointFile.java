@@ -24,9 +24,11 @@ public record CheckpointFile(Path dataFolder, OffsetCheckpoint kind) {
         return offsets;
     }
 
+    /** Leaves out the partitions that have no replica in this folder. */
     void enter(Map<TopicPartition, Long> changed) throws IOException {
         Map<TopicPartition, Long> offsets = read();
         offsets.putAll(changed);
+        offsets.keySet().removeIf(partition -> !Files.exists(dataFolder.resolve(partition.toString())));
         List<String> lines = new ArrayList<>(List.of("0", Integer.toString(offsets.size())));
         offsets.forEach(
                 (partition, offset) -> lines.add(partition.topic() + " " + partition.partition() + " " + offset));

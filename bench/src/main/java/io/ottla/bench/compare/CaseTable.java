@@ -8,6 +8,7 @@ import static io.ottla.bench.compare.Loads.checkingAll;
 import static io.ottla.bench.compare.Loads.load;
 import static io.ottla.bench.compare.Loads.onCluster;
 
+import io.ottla.bench.load.Producers;
 import java.time.Duration;
 import java.util.List;
 
@@ -73,6 +74,8 @@ final class CaseTable {
     private static final Row RESTARTED = Row.of(Measure.CLEAN_RESTART_S);
     private static final Row RECOVERED_GB = Row.of(Measure.RECOVERY_S_PER_GB);
     private static final Row RECOVERED = Row.of(Measure.KILLED_RESTART_S, 1 / 5.0);
+
+    static final Row HIGHEST_RATE = Row.of(Measure.MB_PER_S, 4);
 
     private static final String AT_200 = "production, 200 records/s";
 
@@ -308,8 +311,17 @@ final class CaseTable {
             LARGE_CLUSTER,
             alone("Three idle nodes with 200 replicas each", IDLE_OF_THREE),
             alone("Twelve idle nodes with 200 replicas each", IDLE_OF_TWELVE),
-            alone("Three nodes with TLS, batches of 16 KB, two groups", rates("no delay", Duration.ZERO)),
-            alone("Three zones with TLS, batches of 16 KB, two groups", rates("2 ms apart", BETWEEN_ZONES)),
+            alone(
+                    "Three nodes with TLS, batches of 16 KB, two groups",
+                    rates("no delay", Duration.ZERO, Producers.FULL_BATCHES)),
+            alone(
+                    "Three nodes with TLS, records with keys, two groups",
+                    rates("50 producers", Duration.ZERO, Producers.FIFTY_WITH_KEYS)),
+            alone(
+                    "Three zones with TLS, batches of 16 KB, two groups",
+                    rates("2 ms apart", BETWEEN_ZONES, Producers.FULL_BATCHES)),
+            HistoryCases.TLS.family(),
+            HistoryCases.PLAIN.family(),
             alone("Three nodes with and without flush.messages=1, batches of 4 KB", DurableStep.cases()),
             UPKEEP,
             GROUPS,
@@ -375,16 +387,17 @@ final class CaseTable {
                 Row.of(Measure.THREADS));
     }
 
-    private static Case[] rates(String distance, Duration roundTrip) {
-        String highest = "highest rate, " + distance;
-        String given = "given rate, " + distance;
+    private static Case[] rates(String variant, Duration roundTrip, Producers producers) {
+        RateSteps.Site site = RateSteps.apart(roundTrip);
+        String highest = "highest rate, " + variant;
+        String given = "given rate, " + variant;
         return new Case[] {
-            of(highest, BY_NAME, RateSteps.highest(highest, roundTrip), carried(Row.of(Measure.MB_PER_S, 5))),
-            of(given, BY_NAME, RateSteps.given(given, roundTrip), carried(Row.of(Measure.MB_PER_S)))
+            of(highest, BY_NAME, RateSteps.highest(highest, site, producers), carried(HIGHEST_RATE)),
+            of(given, BY_NAME, RateSteps.given(given, site, producers), carried(Row.of(Measure.MB_PER_S)))
         };
     }
 
-    private static Row[] carried(Row rate) {
+    static Row[] carried(Row rate) {
         return new Row[] {
             rate, CPU_MB, P50_STOCK, P99_STOCK, Row.of(Measure.COMPILER_CORES), Row.of(Measure.GENERATOR_CORES)
         };

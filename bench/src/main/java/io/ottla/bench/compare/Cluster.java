@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. Each node is a broker in a process of its own,
@@ -133,6 +134,14 @@ final class Cluster implements Closeable {
                             contestant,
                             SlowWrites.prepareSyncs(nodes.get(i).target().settings())));
         }
+    }
+
+    /** Changes the settings of a node that is stopped. */
+    void change(Contestant contestant, int index, UnaryOperator<TargetSettings> change) {
+        nodes.set(
+                index,
+                Brokers.create(
+                        contestant, change.apply(nodes.get(index).target().settings())));
     }
 
     private void checkComplete(BrokerClient client) {

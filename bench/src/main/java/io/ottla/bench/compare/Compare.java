@@ -81,6 +81,14 @@ public final class Compare implements Callable<Integer> {
             description = "writes profiles of a node there: for \"given rate\", \"idle node\" and production at a rate")
     private Path profiles;
 
+    @Option(
+            names = "--size",
+            description = "GB of each old topic in the cases \"history\"; ${DEFAULT-VALUE} by default")
+    private double size = Choices.USUAL.history().gigabytes();
+
+    @Option(names = "--limit-writes", description = "in the cases \"history\", also limits fsyncs and direct writes")
+    private boolean limitWrites;
+
     @Option(names = "--rough", description = "neither measures the limits nor fills free memory, which saves a minute")
     private boolean rough;
 
@@ -136,12 +144,14 @@ public final class Compare implements Callable<Integer> {
         require(warmUp == null || warmUp >= 0, "--warm-up needs 0 or more");
         require(seconds == null || seconds >= 0.1, "--seconds needs 0.1 or more");
         require(rate >= RateSearch.LOWEST_RATE, "--rate needs 1 or more");
+        require(size >= 0.1, "--size needs 0.1 or more");
         return new Choices(
                 Optional.ofNullable(warmUp).map(Scale::duration),
                 Optional.ofNullable(seconds).map(Scale::duration),
                 rate,
                 Optional.ofNullable(profiles),
-                rough);
+                rough,
+                new Choices.History(size, limitWrites));
     }
 
     private List<Contestant> contestants() {

@@ -93,8 +93,7 @@ final class Comparison {
     private void take(Family family, List<Contestant> together, FullMemory memory)
             throws IOException, InterruptedException {
         List<Turn> turns = together.stream()
-                .map(contestant ->
-                        new Turn(new Contestant.Seeing(contestant, family.cores()), scale, results, parent, memory))
+                .map(contestant -> new Turn(contestant, family, scale, results, parent, memory))
                 .toList();
         try {
             for (int stage = 0; stage < family.stages().size(); stage++) {
@@ -157,8 +156,10 @@ final class Comparison {
                         withheld * 100);
             } catch (IOException | RuntimeException | AssertionError e) {
                 // The other cases go on. The table leaves out a round that failed.
-                out.println("  " + oneCase.name() + " FAILED: "
-                        + e.toString().lines().findFirst().orElseThrow());
+                String failure = oneCase.name() + " FAILED: "
+                        + e.toString().lines().findFirst().orElseThrow();
+                out.println("  " + failure);
+                results.note(turn.role().title() + ", round " + round + ": " + failure);
             }
         }
     }
@@ -193,7 +194,9 @@ final class Comparison {
     }
 
     private String table() {
-        return MarkdownTable.of(families, results, limits) + GrowthTable.of(families, results);
+        return MarkdownTable.of(families, results, limits)
+                + GrowthTable.of(families, results)
+                + Conditions.of(families, results);
     }
 
     private String elapsed() {

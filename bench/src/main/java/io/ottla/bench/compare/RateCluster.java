@@ -1,6 +1,8 @@
 package io.ottla.bench.compare;
 
 import io.ottla.bench.load.ClusterLoad;
+import io.ottla.bench.load.Endpoints;
+import io.ottla.bench.load.Producers;
 import io.ottla.bench.relay.Relay;
 import io.ottla.bench.stock.SpreadTopics;
 import io.ottla.broker.node.TemporaryFolders;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Three nodes with TLS on all listeners, and their {@link ClusterLoad}. For use by one thread. */
+/** Three nodes with TLS on all listeners or on none, and their {@link ClusterLoad}. For use by one thread. */
 final class RateCluster implements Closeable {
     private static final int PARTITIONS = 100;
 
@@ -29,22 +31,36 @@ final class RateCluster implements Closeable {
     private final Path folder;
     private final Optional<Relay> relay;
     private final Cluster cluster;
-    private final SSLContext tls;
+    private final Endpoints endpoints;
+    private final Map<String, Object> connection;
+    private final WarmUps warmUps;
     private final SpreadTopics topics;
     private int topicNumber;
     private ClusterLoad load;
 
     /** @param roundTrip the delay between two nodes, there and back. With zero, there is no relay */
-    RateCluster(Turn turn, Path parent, Duration roundTrip) throws IOException {
+    RateCluster(Turn turn, Path parent, Duration roundTrip, boolean hasTls, Map<String, String> settings)
+            throws IOException {
         this.turn = turn;
         folder = Files.createTempDirectory(parent, "ottla-bench");
         Path certificates = folder.resolve("certificates");
-        TlsBroker.makeCertificates(certificates);
-        tls = TlsSockets.contextTrusting(certificates.resolve("ca.pem"));
-        NodeSecurity security = security(certificates);
+        Optional<SSLContext> tls = Optional.empty();
+        if (hasTls) {
+            TlsBroker.makeCertificates(certificates);
+            tls = Optional.of(TlsSockets.contextTrusting(certificates.resolve("ca.pem")));
+        }
+        NodeSecurity security = hasTls ? security(certificates) : NodeSecurity.NONE;
         relay = roundTrip.isZero() ? Optional.empty() : Optional.of(new Relay(roundTrip.dividedBy(2)));
-        cluster = Cluster.create(turn.contestant(), folder, Cluster.SIZE, Map.of(), security, relay);
-        topics = new SpreadTopics(security.client(cluster.nodes().getFirst().bootstrap()), Cluster.SIZE);
+        cluster = Cluster.create(turn.contestant(), folder, Cluster.SIZE, settings, security, relay);
+        connection = security.client(cluster.nodes().getFirst().bootstrap());
+        topics = new SpreadTopics(connection, Cluster.SIZE);
+        endpoints = new Endpoints(
+                cluster.nodes().stream()
+                        .map(node -> new InetSocketAddress(
+                                node.settings().host(), node.settings().port()))
+                        .toList(),
+                tls);
+        warmUps = new WarmUps(turn, cluster);
     }
 
     private static NodeSecurity security(Path certificates) {
@@ -74,26 +90,46 @@ final class RateCluster implements Closeable {
     }
 
     /** The clients, on a topic that has room. Clients that have failed are replaced. */
-    ClusterLoad load() throws IOException, InterruptedException {
-        if (load != null && (load.megabytes() > TOPIC_MEGABYTES_MAX || !load.isDrained())) {
+    ClusterLoad load(Producers producers) throws IOException, InterruptedException {
+        if (load != null
+                && (load.megabytes() > TOPIC_MEGABYTES_MAX || !load.isDrained() || load.producers() != producers)) {
+            removeLoad();
+        }
+        if (load == null) {
+            turn.fillMemory();
+            topicNumber++;
+            load = new ClusterLoad(endpoints, topics.create(topic(), PARTITIONS), producers);
+            load.start();
+        }
+        return load;
+    }
+
+    /** Ends the clients, if there are any, and deletes their topic. */
+    void removeLoad() throws IOException, InterruptedException {
+        if (load != null) {
             closeLoad();
             topics.delete(topic());
             for (Target node : cluster.nodes()) {
                 Turn.awaitDeletion(node, topic());
             }
         }
-        if (load == null) {
-            turn.fillMemory();
-            topicNumber++;
-            List<InetSocketAddress> addresses = cluster.nodes().stream()
-                    .map(node -> new InetSocketAddress(
-                            node.settings().host(), node.settings().port()))
-                    .toList();
-            var topic = topics.create(topic(), PARTITIONS);
-            load = new ClusterLoad();
-            load.start(addresses, tls, topic);
-        }
-        return load;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Endpoints endpoints() {
+        return endpoints;
+    }
+
+    /** The settings of a Java client. */
+    Map<String, Object> connection() {
+        return connection;
+    }
+
+    WarmUps warmUps() {
+        return warmUps;
     }
 
     private String topic() {

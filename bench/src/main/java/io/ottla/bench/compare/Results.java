@@ -4,10 +4,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -16,6 +18,7 @@ import java.util.TreeMap;
  */
 final class Results {
     private final Map<String, Map<Role, NavigableMap<Integer, Map<Measure, Double>>>> values = new LinkedHashMap<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     /**
      * Ottla compared with another broker. The last three values are ratios of Ottla to this rival.
@@ -29,6 +32,15 @@ final class Results {
         values.computeIfAbsent(caseName, name -> new EnumMap<>(Role.class))
                 .computeIfAbsent(role, any -> new TreeMap<>())
                 .put(round, measured);
+    }
+
+    /** Adds a sentence on the conditions of the run, unless it is there. */
+    void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** The value of the first round that has one. */

@@ -38,6 +38,7 @@ final class Turn implements AutoCloseable {
     private static final long LOOK_EVERY_MS = 5;
 
     private final Contestant.Seeing contestant;
+    private final Family family;
     private final Scale scale;
     private final Results results;
     private final Path parent;
@@ -64,8 +65,9 @@ final class Turn implements AutoCloseable {
         void start(T nodes) throws IOException, InterruptedException;
     }
 
-    Turn(Contestant.Seeing contestant, Scale scale, Results results, Path parent, FullMemory memory) {
-        this.contestant = contestant;
+    Turn(Contestant contestant, Family family, Scale scale, Results results, Path parent, FullMemory memory) {
+        this.contestant = new Contestant.Seeing(contestant, family.cores());
+        this.family = family;
         this.scale = scale;
         this.results = results;
         this.parent = parent;
@@ -82,6 +84,11 @@ final class Turn implements AutoCloseable {
 
     Role role() {
         return contestant.role();
+    }
+
+    /** The family, with only the cases of this run. */
+    Family family() {
+        return family;
     }
 
     Scale scale() {

@@ -37,10 +37,24 @@ final class Caller {
         key = link.channel().register(selector, SelectionKey.OP_READ, this);
     }
 
+    /** Closes a selector and its connections. */
+    static void closeAll(Selector selector) throws IOException {
+        try (selector) {
+            for (SelectionKey key : selector.keys()) {
+                key.channel().close();
+            }
+        }
+    }
+
     static void check(short errorCode) {
         if (errorCode != ErrorCode.NONE.code()) {
             throw new IllegalStateException("a request was refused with " + ErrorCode.forCode(errorCode));
         }
+    }
+
+    /** Makes room for large answers before the first call, so that no garbage collection falls into a measurement. */
+    void expect(int answerBytes) {
+        in = ByteBuffer.allocate(FIRST_BYTES + answerBytes);
     }
 
     boolean isFree() {

@@ -1,42 +1,50 @@
 package io.ottla.bench.load;
 
 import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * Reads the partitions that one node leads, from their start. It has a fetch session, and the default limits of Kafka's
- * consumer. Owned by a {@link ClusterLoad}.
+ * consumer. Owned by its selector's thread.
  */
 final class NodeReader {
     static final int VERSION = 17;
 
     private static final int WAIT_MS = 500;
     private static final int BYTES_MAX = 50 << 20;
-    private static final int PARTITION_BYTES_MAX = 1 << 20;
+    static final int PARTITION_BYTES_MAX = 1 << 20;
 
     private final BrokerClient.Topic topic;
     private final Caller caller;
-    private final LongConsumer onBatch;
+    private final Consumer<RecordBatch> onBatch;
+    private final BitSet behind = new BitSet();
     private final long[] positions;
     private int sessionId;
     private int sessionEpoch;
 
-    /** @param onBatch gets the due time of each {@link TimedBatch} */
-    NodeReader(BrokerClient.Topic topic, Caller caller, LongConsumer onBatch) {
+    NodeReader(BrokerClient.Topic topic, Caller caller, Consumer<RecordBatch> onBatch) {
         this.topic = topic;
         this.caller = caller;
         this.onBatch = onBatch;
         positions = new long[topic.partitions()];
     }
 
+    /** True once each partition has been read up to the high watermark of an answer. */
+    boolean hasCaughtUp() {
+        return behind.isEmpty();
+    }
+
     void start(int[] partitions) {
+        IntStream.of(partitions).forEach(behind::set);
         fetch(IntStream.of(partitions).mapToObj(this::wanted).toList());
     }
 
@@ -74,6 +82,9 @@ final class NodeReader {
                     read(data.partitionIndex(), new BatchCursor(records.buffer()));
                     changed.add(wanted(data.partitionIndex()));
                 }
+                if (positions[data.partitionIndex()] >= data.highWatermark()) {
+                    behind.clear(data.partitionIndex());
+                }
             }
         }
         fetch(changed);
@@ -86,7 +97,7 @@ final class NodeReader {
                         .formatted(partition, batches.batch().baseOffset(), positions[partition]));
             }
             positions[partition] = batches.batch().nextOffset();
-            onBatch.accept(TimedBatch.dueNanos(batches.batch()));
+            onBatch.accept(batches.batch());
         }
     }
 }

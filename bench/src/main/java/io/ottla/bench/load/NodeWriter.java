@@ -4,6 +4,7 @@ import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +24,19 @@ final class NodeWriter {
     private final BrokerClient.Topic topic;
     private final int[] partitions;
     private final List<Caller> callers;
+    private final long lingerNanos;
     private final List<TimedBatch> batches;
     private final Queue<Long> waitingSinceNanos = new ArrayDeque<>();
     private long sent;
 
-    NodeWriter(BrokerClient.Topic topic, int[] partitions, List<Caller> callers) {
+    NodeWriter(BrokerClient.Topic topic, int[] partitions, List<Caller> callers, ByteBuffer batch, long lingerNanos) {
+        this.lingerNanos = lingerNanos;
         this.topic = topic;
         this.partitions = partitions;
         this.callers = callers;
-        batches = Stream.generate(TimedBatch::new).limit(partitions.length).toList();
+        batches = Stream.generate(() -> new TimedBatch(batch))
+                .limit(partitions.length)
+                .toList();
     }
 
     void add(long dueNanos) {
@@ -43,9 +48,11 @@ final class NodeWriter {
     }
 
     /** Sends the batches that wait, as far as connections are free. */
-    void send() {
+    void send(long nowNanos) {
         for (Caller caller : callers) {
-            if (!waitingSinceNanos.isEmpty() && caller.isFree()) {
+            if (!waitingSinceNanos.isEmpty()
+                    && nowNanos - waitingSinceNanos.element() >= lingerNanos
+                    && caller.isFree()) {
                 caller.call(request(), NodeWriter::check);
             }
         }

@@ -21,6 +21,11 @@ public final class PageCache {
         }
         // Without this, other writes and pending deletions would keep the disk busy.
         flush(folder);
+        evictFiles(logs);
+    }
+
+    /** Writes these files to the disk, and drops only them from the page cache. */
+    public static void evictFiles(List<Path> logs) throws IOException, InterruptedException {
         for (Path log : logs) {
             run("dd", "of=" + log, "oflag=nocache", "conv=notrunc,fdatasync", "count=0", "status=none");
         }

@@ -45,8 +45,17 @@ public record ProcessUsage(long cpuMs, long residentKib, long residentPeakKib) {
         return sum;
     }
 
+    /** The bytes that these processes have read from disks, and not from the page cache. */
+    public static long diskReadBytes(List<Long> pids) throws IOException {
+        long bytes = 0;
+        for (long pid : pids) {
+            bytes += number(Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")), "read_bytes:");
+        }
+        return bytes;
+    }
+
     static ProcessUsage parse(String stat, List<String> status) {
-        return new ProcessUsage(cpuMs(stat), kib(status, "VmRSS:"), kib(status, "VmHWM:"));
+        return new ProcessUsage(cpuMs(stat), number(status, "VmRSS:"), number(status, "VmHWM:"));
     }
 
     /** The CPU time in a {@code stat} file of a process or thread. */
@@ -57,7 +66,7 @@ public record ProcessUsage(long cpuMs, long residentKib, long residentPeakKib) {
         return ticks * TICK_MS;
     }
 
-    private static long kib(List<String> status, String field) {
+    private static long number(List<String> status, String field) {
         return status.stream()
                 .filter(line -> line.startsWith(field))
                 .map(line -> line.substring(field.length()).replace("kB", "").strip())

@@ -79,6 +79,17 @@ class OutputTest {
     }
 
     @Test
+    void theConditionsNameEachNoteOnceAndTheBrokerWithBusyCompilers() {
+        assertThat(Conditions.of(families, results)).isEmpty();
+        results.note("No limits.");
+        results.note("No limits.");
+        results.add("cheap & fast", Role.REFERENCE, 3, Map.of(Measure.COMPILER_CORES, 0.3));
+        results.add("cheap & fast", Role.OTTLA, 3, Map.of(Measure.COMPILER_CORES, 0.01));
+        assertThat(Conditions.of(families, results))
+                .endsWith("\n\n- No limits.\n- Kafka's compilers were NOT quiet in: cheap & fast.\n");
+    }
+
+    @Test
     void theLimitOfARecordIsThatOfItsRate() {
         assertThat(Work.ofRecord(2_000).limit(LIMITS)).isEqualTo(120);
     }

@@ -38,6 +38,17 @@ public final class Content {
         });
     }
 
+    /** Like {@link #events}, but every eighth record has the key of the record before it. */
+    public static Content repeatedKeys(int valueBytes) {
+        return new Content((log, step) -> {
+            AgedBatch batch = new AgedBatch();
+            for (long offset = log.endOffset(); batch.count() < BATCH_RECORDS; offset++) {
+                batch.add(ByteBuffer.allocate(Long.BYTES).putLong(0, offset - offset / 8), log.noise(valueBytes));
+            }
+            log.append(batch);
+        });
+    }
+
     /** Batches of one small record, each from another idempotent producer. */
     public static Content expiredProducers() {
         return new Content((log, step) -> log.append(records(log, 1, Long.BYTES).from(FIRST_PRODUCER_ID + step)));
