@@ -62,6 +62,22 @@ class Values(unittest.TestCase):
             self.assertEqual([each["name"] for each in named], ["tmp", "run", "config", "users", "store"])
         self.assertIs(render(backup=backup, stopped=True)["CronJob/ottla-backup"]["spec"]["suspend"], True)
 
+    def test_a_backup_whose_pod_cannot_start_ends_at_a_deadline(self) -> None:
+        backup = {"schedule": "0 * * * *", "maxAge": "3h", "bucket": "s3://b/p"}
+        for given, seconds in ((None, 3 * 3600), (10_000_000, 10_000_000)):
+            job = render(backup=backup | {"activeDeadlineSeconds": given})["CronJob/ottla-backup"]["spec"]["jobTemplate"]
+            self.assertEqual(job["spec"]["activeDeadlineSeconds"], seconds)
+
+    def test_the_pods_of_jobs_take_labels_and_annotations(self) -> None:
+        values = {"backup": {"schedule": "0 * * * *", "maxAge": "3h", "bucket": "s3://b/p"}, "provisioning": {"topics": [{"name": "a"}]}}
+        plain = render(**values)
+        objects = render(jobs={"podLabels": {"client": "true"}, "podAnnotations": {"inject": "false"}}, **values)
+        [renamed] = objects.keys() - plain.keys()
+        for job in (objects[renamed], objects["CronJob/ottla-backup"]["spec"]["jobTemplate"]):
+            metadata = job["spec"]["template"]["metadata"]
+            self.assertEqual((metadata["labels"]["client"], metadata["annotations"]), ("true", {"inject": "false"}))
+        self.assertEqual(objects["StatefulSet/ottla"], plain["StatefulSet/ottla"])
+
     def test_declared_topics_get_a_job_and_leave_the_nodes_alone(self) -> None:
         topic = {"name": "orders", "partitions": 6, "config": {"retention.ms": 604_800_000, "cleanup": {"policy": ["compact", "delete"]}}}
         plain, declared = render(), render(provisioning={"topics": [topic]})

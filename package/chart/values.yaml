@@ -101,6 +101,8 @@ backup:
   maxAge: ""
   # Removes older points, such as 7d. Empty keeps all.
   keepWithin: ""
+  # Ends a run, also one whose pod cannot start. The next run goes on from there. By default maxAge, and at least an hour.
+  activeDeadlineSeconds: null
   # One of these two: s3://BUCKET/PREFIX, or a PersistentVolumeClaim.
   bucket: ""
   existingClaim: ""
@@ -115,6 +117,12 @@ backup:
     requests:
       cpu: 100m
       memory: 768Mi
+
+# For the pods of all Jobs: backups, provisioning, and the check before nodes are removed. Use them for a network policy,
+# or to turn off a sidecar that never ends.
+jobs:
+  podLabels: {}
+  podAnnotations: {}
 
 # Folders of jars, by name. Each comes from a volume, or from an image that has the program cp:
 #   policy: {volume: {configMap: {name: policy-jars}}}

@@ -85,3 +85,12 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 ottla.io/clusterId: {{ include "ottla.clusterId" . | quote }}
 ottla.io/controllers: {{ .Values.controllers | quote }}
 {{- end }}
+
+{{/* The field "metadata" of a Job's pod, or nothing. Takes the context and the chart's own labels. */}}
+{{- define "ottla.jobPodMetadata" -}}
+{{- $jobs := (first .).Values.jobs | default dict }}
+{{- $metadata := dict }}
+{{- with merge (last .) ($jobs.podLabels | default dict) }}{{ $_ := set $metadata "labels" . }}{{ end }}
+{{- with $jobs.podAnnotations }}{{ $_ := set $metadata "annotations" . }}{{ end }}
+{{- with $metadata }}metadata: {{ toJson . }}{{ end }}
+{{- end }}

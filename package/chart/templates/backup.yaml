@@ -30,11 +30,13 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 2
+      {{- /* A pod that cannot start would block all later runs. The next run goes on where this one has ended. */}}
+      {{- $unit := get (dict "s" 1 "m" 60 "h" 3600 "d" 86400) (trunc -1 $backup.maxAge) }}
+      {{- $maxAge := mul $unit (regexFind "[0-9]+" $backup.maxAge) }}
+      activeDeadlineSeconds: {{ $backup.activeDeadlineSeconds | default (max 3600 $maxAge) | int64 }}
       template:
-        metadata:
-          labels:
-            app.kubernetes.io/name: {{ print .Chart.Name "-backup" | quote }}
-            app.kubernetes.io/instance: {{ quote .Release.Name }}
+        {{- $labels := dict "app.kubernetes.io/name" (print .Chart.Name "-backup") "app.kubernetes.io/instance" .Release.Name }}
+        {{- include "ottla.jobPodMetadata" (list . $labels) | nindent 8 }}
         spec:
           restartPolicy: Never
           {{- pick $pod "automountServiceAccountToken" "enableServiceLinks" "securityContext" "imagePullSecrets" "serviceAccountName"

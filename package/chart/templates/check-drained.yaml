@@ -18,6 +18,7 @@ spec:
   backoffLimit: 0
   ttlSecondsAfterFinished: 3600
   template:
+    {{- include "ottla.jobPodMetadata" (list $ dict) | nindent 4 }}
     spec:
       restartPolicy: Never
       {{- pick $pod "automountServiceAccountToken" "enableServiceLinks" "securityContext" "imagePullSecrets" "serviceAccountName"

@@ -4,6 +4,7 @@ no hook: with --wait, a hook would run after the applications are ready, and the
 change, so the name follows from the pod.
 */}}
 {{- if and (or (.Values.provisioning).topics (.Values.provisioning).resources) (not .Values.stopped) }}
+{{- $metadata := include "ottla.jobPodMetadata" (list . dict) }}
 {{- $pod := include "ottla.provisioningPod" . -}}
 apiVersion: v1
 kind: ConfigMap
@@ -12,8 +13,9 @@ data: {{ include "ottla.provisioningFiles" . }}
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {{- include "ottla.metadata" (list . (print "-apply-" (sha256sum $pod | trunc 7))) | nindent 2 }}
+metadata: {{- include "ottla.metadata" (list . (print "-apply-" (print $pod $metadata | sha256sum | trunc 7))) | nindent 2 }}
 spec:
   template:
+    {{- $metadata | nindent 4 }}
     spec: {{- $pod | nindent 6 }}
 {{- end }}

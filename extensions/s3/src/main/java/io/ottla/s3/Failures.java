@@ -44,7 +44,6 @@ record Failures(S3Settings settings, Routes routes) {
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
                 "the region seems wrong; " + check(REGION) + quoted(details);
             case "RequestTimeTooSkewed" -> "the clocks of this machine and of the store differ; set them right";
-            case "InvalidObjectState" -> "an object is archived; restore it, and remove the rule that archives objects";
             case "BadDigest" -> "bytes were damaged on their way to " + place();
             default ->
                 details.errorCode() == null

@@ -1,5 +1,6 @@
 package io.ottla.s3;
 
+import io.ottla.storage.object.ArchivedObjectException;
 import io.ottla.storage.object.MissingObjectException;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -65,6 +67,9 @@ final class S3Store implements ObjectStore {
             } catch (S3Exception refused) {
                 if (refused.statusCode() == RANGE_NOT_SATISFIABLE) {
                     return Channels.newChannel(InputStream.nullInputStream());
+                }
+                if ("InvalidObjectState".equals(refused.awsErrorDetails().errorCode())) {
+                    throw new ArchivedObjectException(key);
                 }
                 if (refused.statusCode() == HttpStatusCode.FORBIDDEN && isUnlisted(s3, key)) {
                     throw new MissingObjectException(key);
@@ -113,8 +118,10 @@ final class S3Store implements ObjectStore {
     }
 
     private static StoredObject stored(S3Object object) {
+        boolean hasArchiveClass = object.storageClass() == ObjectStorageClass.GLACIER
+                || object.storageClass() == ObjectStorageClass.DEEP_ARCHIVE;
         return new StoredObject(
-                object.key(), object.size(), object.lastModified().toEpochMilli());
+                object.key(), object.size(), object.lastModified().toEpochMilli(), hasArchiveClass);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.ottla.storage.object.ArchivedObjectException;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.testkit.SeaweedFs;
@@ -100,6 +101,23 @@ class BadAnswerCases {
                     .hasMessageContainingAll("[hidden] is old", "rsm.config.storage.aws.session.token")
                     .hasMessageNotContaining("hush");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GLACIER, true", "DEEP_ARCHIVE, true", "GLACIER_IR, false", "UNHEARD, false"})
+    void anArchivedObjectIsListedAsSuchAndNamed(String storageClass, boolean isArchive) throws IOException {
+        handler = exchange -> answer(
+                exchange,
+                200,
+                "<R><IsTruncated>false</IsTruncated><Contents><Key>old</Key><Size>1</Size>"
+                        + "<LastModified>2026-01-01T00:00:00Z</LastModified><StorageClass>" + storageClass
+                        + "</StorageClass></Contents></R>");
+        assertThat(store.list("").getFirst().hasArchiveClass()).isEqualTo(isArchive);
+
+        handler = exchange -> answer(exchange, 403, error("InvalidObjectState"));
+        assertThatThrownBy(() -> store.find("old"))
+                .isInstanceOf(ArchivedObjectException.class)
+                .hasMessageContaining("old is archived");
     }
 
     @Test

@@ -40,6 +40,7 @@ public interface ObjectStore extends AutoCloseable {
      * Opens up to {@code lengthMax} bytes of an object, at least one. The caller closes the channel.
      *
      * @throws MissingObjectException when there is no such object
+     * @throws ArchivedObjectException when the store has archived it
      */
     ReadableByteChannel get(String key, long position, long lengthMax) throws IOException;
 

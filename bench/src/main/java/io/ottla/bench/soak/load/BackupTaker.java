@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,12 +34,13 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /** Keeps {@code ottla backup create} running, and kills it now and then. At the end, it restores some of its points. */
 final class BackupTaker implements Workload {
-    private static final Pattern COMPLETE_POINT = Pattern.compile("\"timeMs\":(\\d+),\"complete\":true");
+    private static final Pattern COMPLETE_POINT =
+            Pattern.compile("\"timeMs\":(\\d+),\"complete\":true,\"endTime\":\"([^\"]+)");
     private static final int LOOK_MS = 200;
     private static final int MEAN_LIFE_MS = 60_000;
 
     /** A complete point, and the time that its run took. */
-    private record Point(long epochMs, long runMs) {}
+    private record Point(long epochMs, String endTime, long runMs) {}
 
     private final Stage stage;
     private final BackupCommand backup;
@@ -109,7 +109,7 @@ final class BackupTaker implements Workload {
             return false;
         }
         long epochMs = Long.parseLong(point.group(1));
-        points.add(new Point(epochMs, System.currentTimeMillis() - epochMs));
+        points.add(new Point(epochMs, point.group(2), System.currentTimeMillis() - epochMs));
         saved.increment();
         return true;
     }
@@ -136,12 +136,7 @@ final class BackupTaker implements Workload {
         String names = topics.stream()
                 .map(topic -> topic.name() + "=" + topic.name() + suffix)
                 .collect(Collectors.joining(","));
-        backup.run(
-                "restore",
-                "--topic",
-                names,
-                "--to-datetime",
-                Instant.ofEpochMilli(point.epochMs()).toString());
+        backup.run("restore", "--topic", names, "--to-datetime", point.endTime());
         try (Receiver receiver = new Receiver(stage, "restored", Map.of("fetch.max.wait.ms", 10))) {
             for (TopicPartition log : topics.stream()
                     .flatMap(topic -> topic.partitions().stream())

@@ -63,10 +63,7 @@ final class UnsettledStore implements ObjectStore {
     @Override
     public void list(String beginning, Sink<StoredObject> sink) throws IOException {
         String prefix = prefix();
-        store.list(
-                inStore(prefix, beginning),
-                object -> sink.accept(
-                        new StoredObject(ofCaller(prefix, object.key()), object.sizeBytes(), object.modifiedMs())));
+        store.list(inStore(prefix, beginning), object -> sink.accept(object.withKey(ofCaller(prefix, object.key()))));
     }
 
     @Override

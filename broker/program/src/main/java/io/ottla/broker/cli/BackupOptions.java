@@ -63,7 +63,8 @@ final class BackupOptions {
                 .addOption(exclusion())
                 .addOption(duration(EVERY, "Goes on running, and adds a point this often, such as 5m."))
                 .addOption(duration(
-                        KEEP_WITHIN, "Removes the points that are older than this, such as 7d. The newest two stay."))
+                        KEEP_WITHIN,
+                        "Removes the points that are older than this, such as 7d; m is minutes. The newest two stay."))
                 .addOption(
                         duration(
                                 MAX_AGE,
@@ -78,12 +79,20 @@ final class BackupOptions {
 
     static CommandSpec list() {
         return command("Shows the points and their topics. Needs no cluster.")
-                .addOption(duration(MAX_AGE, "Fails if the newest complete point is older than this, such as 1h."));
+                .addOption(
+                        duration(
+                                MAX_AGE,
+                                "Fails if the newest complete point with topics is older than this, such as 1h, or lacks an object."));
     }
 
     static CommandSpec validate() {
         return command("Checks that each object of each point is there, with its size. Needs no cluster.")
                 .addOption(flag(DEEP, "Also reads all records, and compares their checksums."));
+    }
+
+    static CommandSpec undelete() {
+        return command(
+                "Brings back the points of a run that removed most of the history, within 7 days. Needs no cluster.");
     }
 
     static CommandSpec restore() {
@@ -101,7 +110,7 @@ final class BackupOptions {
                 .addOption(CommandLineModel.option(
                                 TO_DATETIME,
                                 "TIME",
-                                "Takes the last point up to this time, such as 2026-03-01T14:30:00Z. Without a zone, it is UTC.")
+                                "Takes the last point without records from after this time, such as 2026-03-01T14:30:00Z. Without a zone, it is UTC.")
                         .type(Long.class)
                         .converters(BackupOptions::timeMs)
                         .build())
@@ -109,7 +118,7 @@ final class BackupOptions {
                 .addOption(flag(nameOf(Wish.Option.QUOTAS), "Also adds the quotas."))
                 .addOption(flag(
                         nameOf(Wish.Option.ACCEPT_INCOMPLETE),
-                        "Also takes a point that lacks records of these topics."))
+                        "Also takes a point that lacks records of these topics, and leaves out damaged records."))
                 .addOption(flag(nameOf(Wish.Option.DRY_RUN), "Only checks, and lists the topics."));
     }
 

@@ -7,6 +7,7 @@ import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.upkeep.Listing;
+import io.ottla.broker.backup.upkeep.RemovedPoints;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.config.BackupPlace;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The commands {@code ottla backup create}, {@code list}, {@code validate} and {@code restore}. */
+/** The commands {@code ottla backup create}, {@code list}, {@code validate}, {@code undelete} and {@code restore}. */
 final class BackupProgram extends ClientCommand {
     private final RandomGenerator random = new SecureRandom();
 
@@ -49,6 +50,11 @@ final class BackupProgram extends ClientCommand {
     @Override
     int run(String... args) {
         step = args.length > 1 ? args[1] : "";
+        if (step.equals("restore") && hasOption(args, "--config", "--environment", "--take-over")) {
+            return fail(
+                    ExitCode.WRONG_USE,
+                    "a backup is named by --path; for tiered storage, run 'ottla remote restore' with these options");
+        }
         return super.run(args);
     }
 
@@ -64,6 +70,7 @@ final class BackupProgram extends ClientCommand {
         return backup.addSubcommand("create", BackupOptions.create().addOption(json))
                 .addSubcommand("list", BackupOptions.list().addOption(json))
                 .addSubcommand("validate", BackupOptions.validate().addOption(json))
+                .addSubcommand("undelete", BackupOptions.undelete().addOption(json))
                 .addSubcommand("restore", BackupOptions.restore().addOption(json));
     }
 
@@ -78,7 +85,7 @@ final class BackupProgram extends ClientCommand {
     int execute(ParseResult backup) throws InterruptedException {
         if (!backup.hasSubcommand()) {
             throw new ParameterException(
-                    backup.commandSpec().commandLine(), "begin with create, list, validate or restore");
+                    backup.commandSpec().commandLine(), "begin with create, list, validate, undelete or restore");
         }
         ParseResult parsed = backup.subcommand();
         BackupPlace place = BackupOptions.place(parsed);
@@ -88,6 +95,7 @@ final class BackupProgram extends ClientCommand {
                 yield store -> create(store, parsed);
             }
             case "restore" -> store -> restore(store, parsed);
+            case "undelete" -> store -> new RemovedPoints(store).bringBack();
             case "validate" ->
                 store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
             default -> store -> list(store, parsed);

@@ -24,6 +24,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The commands {@code ottla balance} and {@code ottla drain}. */
 final class BalanceProgram extends ClientCommand {
     private static final String APPLY = "--apply";
+    private static final String DRY_RUN = "--dry-run";
     private static final String THROTTLE = "--throttle";
     private static final String KEEP_FREE = "--keep-free";
     private static final String REPLICAS = "--replicas";
@@ -73,6 +74,9 @@ final class BalanceProgram extends ClientCommand {
         addOptions(command);
         return command.addOption(OptionSpec.builder(APPLY)
                         .description("Makes the moves. After Ctrl-C, the same command goes on.")
+                        .build())
+                .addOption(OptionSpec.builder(DRY_RUN)
+                        .description("Only shows the moves, even with --apply.")
                         .build())
                 .addOption(CommandLineModel.option(
                                 THROTTLE,
@@ -126,7 +130,7 @@ final class BalanceProgram extends ClientCommand {
                     addresses(parsed),
                     parsed.matchedOptionValue(KEEP_FREE, ClusterAdmin.KEEP_FREE_PERCENT));
             Balancer balancer = new Balancer(cluster, ClientClock.REAL, this::say);
-            Plan plan = parsed.matchedOptionValue(APPLY, false)
+            Plan plan = parsed.matchedOptionValue(APPLY, false) && !parsed.matchedOptionValue(DRY_RUN, false)
                     ? balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class))
                     : balancer.show(goal);
             if (goal instanceof Goal.Drain drain && cluster.running().containsKey(drain.brokerId())) {

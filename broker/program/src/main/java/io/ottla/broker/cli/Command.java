@@ -3,6 +3,8 @@ package io.ottla.broker.cli;
 import io.ottla.broker.config.SettingsException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -37,7 +39,12 @@ abstract class Command {
         return command;
     }
 
-    /** Returns the exit code. The first argument is the command's name. */
+    /** True if one of these options is among arguments that are not parsed yet. */
+    static boolean hasOption(String[] args, String... names) {
+        return Stream.of(args).map(word -> word.split("=", 2)[0]).anyMatch(List.of(names)::contains);
+    }
+
+    /** Returns the exit code. The first argument is the command's name, which may have several words. */
     int run(String... args) {
         CommandSpec command = spec(args[0]).addOption(CommandLineModel.helpOption());
         CommandLine parser = new CommandLine(CommandSpec.create().name("ottla").addSubcommand(args[0], command));

@@ -15,16 +15,34 @@ import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The command {@code ottla remote export}. */
+/** The command {@code ottla remote export}, and the way to {@code ottla remote restore}. */
 final class RemoteProgram extends ClientCommand {
     private static final String EXPORT = "export";
+    private static final String RESTORE = "restore";
+    private static final String DRY_RUN = "--dry-run";
+
+    /** The word after {@code remote}. */
+    private String step = "";
 
     RemoteProgram(PrintStream out, PrintStream err) {
         super(out, err);
+    }
+
+    @Override
+    int run(String... args) {
+        step = args.length > 1 ? args[1] : "";
+        if (!step.equals(RESTORE)) {
+            return super.run(args);
+        }
+        String[] rest = Arrays.copyOfRange(args, 1, args.length);
+        rest[0] = args[0] + " " + RESTORE;
+        return new RestoreProgram(System.getenv(), out, err).run(rest);
     }
 
     @Override
@@ -38,6 +56,14 @@ final class RemoteProgram extends ClientCommand {
         addOptions(export);
         BucketOptions.addTo(export);
         export.addOption(output.jsonOption());
+        export.addOption(OptionSpec.builder(DRY_RUN)
+                .description("Only checks, and lists the partitions.")
+                .build());
+        if (!step.equals(EXPORT)) {
+            export.usageMessage()
+                    .header(
+                            "'ottla remote restore' brings topics back from tiered storage; see its --help. The other step is export.%n");
+        }
         return CommandSpec.create().addSubcommand(EXPORT, export.addOption(CommandLineModel.helpOption()));
     }
 
@@ -49,7 +75,7 @@ final class RemoteProgram extends ClientCommand {
     @Override
     int execute(ParseResult parsed) throws InterruptedException {
         if (!parsed.hasSubcommand()) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), "the word export is missing");
+            throw new ParameterException(parsed.commandSpec().commandLine(), "begin with restore or export");
         }
         try {
             export(parsed.subcommand());
@@ -67,7 +93,8 @@ final class RemoteProgram extends ClientCommand {
             var bucket = new Bucket(
                     store,
                     new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
-            var segments = new Export(bucket, settings.configs().given(), connections, ClientClock.REAL).run(this::say);
+            var segments = new Export(bucket, settings.configs().given(), connections, ClientClock.REAL)
+                    .run(this::say, parsed.matchedOptionValue(DRY_RUN, false));
             output.json(() -> new JsonObject()
                     .put(
                             "exported",

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.KeyPrefix;
@@ -12,6 +13,7 @@ import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
+import io.ottla.storage.remote.SavedState;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The command {@code ottla restore}. */
+/** The command {@code ottla remote restore}, which also runs as {@code ottla restore}. */
 final class RestoreProgram extends ClientCommand {
 
     private static final String TOPIC = "--topic";
@@ -38,12 +40,21 @@ final class RestoreProgram extends ClientCommand {
     }
 
     @Override
+    int run(String... args) {
+        return hasOption(args, "--path", "--store-config", "--to-datetime")
+                ? fail(
+                        ExitCode.WRONG_USE,
+                        "this command reads tiered storage; for a backup, run 'ottla backup restore' with these options")
+                : super.run(args);
+    }
+
+    @Override
     CommandSpec spec(String name) {
         CommandSpec restore = CommandSpec.create();
         restore.usageMessage()
                 .description(
                         "Brings topics back from the bucket of tiered storage, at their old offsets, with their settings and their groups' offsets.",
-                        "Never overwrites a topic. After an interruption, the same command goes on.")
+                        "Never overwrites a topic. After an interruption, the same command goes on. For a backup, see 'ottla backup restore'.")
                 .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
         addOptions(restore);
         BucketOptions.addTo(restore);
@@ -88,6 +99,12 @@ final class RestoreProgram extends ClientCommand {
             TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
+            if (bucket.topics().isEmpty()
+                    && new SavedState(bucket).topics().isEmpty()
+                    && BackupStore.existsAt(store, tier.keyPrefix())) {
+                return List.of(
+                        "this store has a backup, and no tiered topics; run 'ottla backup restore' with it as --path");
+            }
             Restore restore = new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say);
             try {
                 return restore.run(topics, parsed.matchedOptionValue(TAKE_OVER, false));

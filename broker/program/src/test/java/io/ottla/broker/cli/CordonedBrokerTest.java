@@ -93,7 +93,7 @@ class CordonedBrokerTest {
                             Map.of("rlmm.config.remote.log.metadata.topic.num.partitions", "1"),
                             calls,
                             ClientClock.REAL)
-                    .run(lines::add);
+                    .run(lines::add, false);
         }
 
         assertThat(lines.getLast()).startsWith("Kafka can take over");

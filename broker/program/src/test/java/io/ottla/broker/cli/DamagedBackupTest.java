@@ -99,7 +99,7 @@ class DamagedBackupTest {
     @Test
     void anUnfinishedTopicIsAFindingAndHoldsUpNoOther() throws Exception {
         String servers = "--bootstrap-server=" + backup.site.broker.bootstrapServers();
-        AutoCloseable mending = harm(backup.objects("data").get(1), Harm.LOSS);
+        AutoCloseable mending = harm(backup.objects("data").get(1), Harm.FLIP);
         try (mending) {
             assertThat(backup.fail("restore", "--topic", "orders=half,other=whole"))
                     .contains("unfinished, and take no records: half.");
@@ -127,7 +127,7 @@ class DamagedBackupTest {
             own.site.commit("billing", "orders", new OffsetAndMetadata(1));
             own.succeed("create");
             own.delete("orders");
-            AutoCloseable mending = harm(own.objects("data").getFirst(), Harm.LOSS);
+            AutoCloseable mending = harm(own.objects("data").getFirst(), Harm.FLIP);
             own.fail("restore");
             mending.close();
 

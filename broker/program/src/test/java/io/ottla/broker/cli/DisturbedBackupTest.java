@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.testkit.Await;
@@ -73,7 +74,8 @@ class DisturbedBackupTest {
             Point old = Point.parse(Files.readAllBytes(file));
             Outline was = old.outline();
             long timeMs = was.timeMs() - days * DAY_MS;
-            var outline = new Outline(timeMs, was.topicIds(), was.partitions(), was.indexes(), List.of(), List.of());
+            var outline = new Outline(
+                    timeMs, Overrun.NONE, was.topicIds(), was.partitions(), was.indexes(), List.of(), List.of());
             Files.delete(file);
             Files.write(
                     backup.folder.resolve(new RunId(timeMs, 0).pointKey()),
@@ -83,9 +85,10 @@ class DisturbedBackupTest {
 
     private void restoreHalf(String topic) throws IOException {
         Path pack = backup.objects("data").getLast();
-        Path hidden = Files.move(pack, backup.folder.resolve("hidden"));
+        byte[] intact = Files.readAllBytes(pack);
+        Files.write(pack, new byte[intact.length]);
         assertThat(backup.fail("restore", "--topic", topic)).contains("unfinished");
-        Files.move(hidden, pack);
+        Files.write(pack, intact);
     }
 
     private void deny(ResourceType type, String name, AclOperation operation) throws Exception {

@@ -105,7 +105,7 @@ final class Sweeper implements ImageListener {
         });
         if (!unknown.isEmpty()) {
             LOG.warn(
-                    "Tiered storage keeps the objects of topics that this cluster does not know: {}. 'ottla restore"
+                    "Tiered storage keeps the objects of topics that this cluster does not know: {}. 'ottla remote restore"
                             + " --topic' brings them back. If you then delete the topics, their objects leave {}",
                     String.join(", ", unknown),
                     tiering.settings().store());

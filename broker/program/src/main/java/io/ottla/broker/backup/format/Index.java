@@ -22,6 +22,11 @@ public record Index(String key, long crc, long packBytes) {
         if (Extent.crcOf(ByteBuffer.wrap(content)) != crc) {
             throw new IllegalArgumentException("it is cut, or its checksum is wrong");
         }
+        return parse(content);
+    }
+
+    /** @throws IllegalArgumentException unless the bytes are those of any index */
+    public static List<Pack> parse(byte[] content) {
         return JsonLines.read(content, lines -> {
             List<Pack> packs = new ArrayList<>();
             lines.forEachRemaining(line -> packs.add(Pack.of(line)));

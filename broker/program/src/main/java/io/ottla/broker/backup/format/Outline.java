@@ -15,6 +15,7 @@ import java.util.Map;
  */
 public record Outline(
         long timeMs,
+        Overrun overrun,
         Map<String, Uuid> topicIds,
         int partitions,
         List<Index> indexes,
@@ -32,6 +33,11 @@ public record Outline(
         return problems.isEmpty();
     }
 
+    /** The time after which none of the point's records was written. */
+    public long endMs() {
+        return timeMs + overrun.ms();
+    }
+
     /** The size of the point's packs. Other points share most of them. */
     public long bytes() {
         return indexes.stream().mapToLong(Index::packBytes).sum();
@@ -40,6 +46,7 @@ public record Outline(
     JsonObject toJson() {
         return new JsonObject()
                 .put("timeMs", timeMs)
+                .put("overrun", overrun.toJson())
                 .put("topics", JsonLines.of(topicIds))
                 .put("partitions", partitions)
                 .put("indexes", indexes, Index::toJson)
@@ -50,6 +57,7 @@ public record Outline(
     static Outline of(JsonFields json) {
         return new Outline(
                 json.number("timeMs"),
+                json.has("overrun") ? Overrun.of(json.object("overrun")) : Overrun.NONE,
                 JsonLines.map(json, "topics", Uuid::parse),
                 json.integer("partitions"),
                 JsonLines.list(json, "indexes", Index::of),

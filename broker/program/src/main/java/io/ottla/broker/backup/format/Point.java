@@ -1,8 +1,11 @@
 package io.ottla.broker.backup.format;
 
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +33,7 @@ public record Point(
         List<SavedGroup> groups) {
     /** The state from which a first run goes on. */
     public static Point empty(long timeMs) {
-        var outline = new Outline(timeMs, Map.of(), 0, List.of(), List.of(), List.of());
+        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, List.of(), List.of(), List.of());
         return new Point(outline, 0, timeMs, SavedAccess.UNKNOWN, List.of(), List.of());
     }
 
@@ -64,7 +67,8 @@ public record Point(
                             .toList()));
         }
         List<SavedGroup> groups = new ArrayList<>();
-        lines.forEachRemaining(line -> groups.add(SavedGroup.of(line)));
+        Map<TopicPartition, GroupOffsets.Offset> known = new HashMap<>();
+        lines.forEachRemaining(line -> groups.add(SavedGroup.of(line, known)));
         return new Point(outline, first.number("nextCopy"), first.number("repackedMs"), access, topics, groups);
     }
 }

@@ -22,6 +22,12 @@ public record RunId(long timeMs, int tag) {
     public static final String INDEXES = "index/";
     public static final String PACKS = "data/";
 
+    /** Has an object for each recent run that was to copy all records anew. */
+    public static final String FULL_RUNS = "full/";
+
+    /** Has the points that can be brought back. */
+    public static final String REMOVED = "removed/";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern KEY =
@@ -48,7 +54,12 @@ public record RunId(long timeMs, int tag) {
     }
 
     public String pointKey() {
-        return POINTS + this + ".json.gz";
+        return keyIn(POINTS);
+    }
+
+    /** The key in a folder that has one object for a run. */
+    public String keyIn(String folder) {
+        return folder + this + ".json.gz";
     }
 
     public String checkpointKey(int number) {

@@ -28,12 +28,25 @@ public record SavedGroup(String id, boolean isShare, List<GroupOffsets.Offset> o
                 .put("metadata", Objects.requireNonNullElse(offset.metadata(), ""));
     }
 
-    static SavedGroup of(JsonFields json) {
+    /** @param known the first offset of each partition. Later ones share its names, which would triple their heap */
+    static SavedGroup of(JsonFields json, Map<TopicPartition, GroupOffsets.Offset> known) {
         return new SavedGroup(
                 json.text("group"),
                 json.get("share", Boolean.class),
-                JsonLines.list(json, "offsets", SavedGroup::offsetOf),
+                JsonLines.list(json, "offsets", offset -> shared(offsetOf(offset), known)),
                 JsonLines.map(json, "settings", text -> text));
+    }
+
+    private static GroupOffsets.Offset shared(
+            GroupOffsets.Offset offset, Map<TopicPartition, GroupOffsets.Offset> known) {
+        GroupOffsets.Offset first = known.computeIfAbsent(offset.partition(), partition -> offset);
+        return first.topicId().equals(offset.topicId())
+                ? new GroupOffsets.Offset(
+                        first.partition(),
+                        first.topicId(),
+                        offset.next(),
+                        offset.metadata().intern())
+                : offset;
     }
 
     private static GroupOffsets.Offset offsetOf(JsonFields json) {

@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import io.ottla.wire.io.BufferRecords;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The restore of one partition: the ranges that wait for its leader, and the end that the leader has committed. Pure. */
 final class Feed {
@@ -22,6 +24,7 @@ final class Feed {
     final SavedLog saved;
 
     private final Deque<Piece> pieces = new ArrayDeque<>(1);
+    private final Consumer<Loss> losses;
     private long committedOffset;
     private long queuedOffset;
     private String fault = "";
@@ -30,8 +33,12 @@ final class Feed {
     /** @param isLast true if the log must then have exactly the range's start and end */
     record Piece(RestoredRange range, ByteBuffer batches, boolean isLast) {}
 
+    /** Offsets that stay without their records, and the number of transactions that are aborted for that. */
+    record Loss(Feed feed, long fromOffset, long toOffset, int transactions) {}
+
     /** Begins with the question for the log's end. */
-    Feed(Target topic, int partition) {
+    Feed(Target topic, int partition, Consumer<Loss> losses) {
+        this.losses = losses;
         this.topic = topic;
         this.name = new TopicPartition(topic.name(), partition);
         this.saved = topic.saved().logs().get(partition);
@@ -50,8 +57,44 @@ final class Feed {
         return hasFailed ? 0 : Math.max(0, saved.endOffset() - reach());
     }
 
-    void add(Extent extent, ByteBuffer batches) {
-        add(extent.fromOffset(), extent.toOffset(), batches, false);
+    /** True if records are lacking between those so far and this offset. */
+    boolean hasHoleBefore(long offset) {
+        return !hasFailed && offset > reach();
+    }
+
+    /** Adds the batches of offsets that follow without a hole. No batches mean that the records are lost. */
+    void add(long fromOffset, long toOffset, ByteBuffer batches) {
+        if (hasFailed || toOffset <= reach()) {
+            return;
+        }
+        if (!batches.hasRemaining()) {
+            losses.accept(new Loss(this, reach(), toOffset, 0));
+        }
+        boolean overlaps = fromOffset < reach() && reach() > saved.startOffset();
+        queue(fromOffset, toOffset, overlaps ? withoutOverlap(batches) : batches, false);
+    }
+
+    /** Drops a batch whose first offsets the markers of {@link #bridge} have taken. */
+    private ByteBuffer withoutOverlap(ByteBuffer batches) {
+        for (BatchCursor cursor = new BatchCursor(batches); cursor.advance(); ) {
+            if (cursor.batch().baseOffset() < reach() && cursor.batch().nextOffset() > reach()) {
+                losses.accept(new Loss(this, reach(), cursor.batch().nextOffset(), 0));
+                return batches.slice(batches.limit() - cursor.remaining(), cursor.remaining());
+            }
+        }
+        return batches;
+    }
+
+    /**
+     * Gives up the records before an offset, and aborts the transactions whose markers may be among them. Otherwise, a
+     * producer's next commit would take in aborted records. A hole that is too small for the markers grows.
+     */
+    void bridge(long toOffset, List<SavedLog.OpenTransaction> open, long nowMs) {
+        if (hasHoleBefore(toOffset)) {
+            long endOffset = Math.max(toOffset, reach() + open.size());
+            losses.accept(new Loss(this, reach(), endOffset, open.size()));
+            queue(reach(), endOffset, aborts(open, reach(), nowMs), false);
+        }
     }
 
     /**
@@ -59,28 +102,28 @@ final class Feed {
      * come first, and would take in those records.
      */
     void addEnd(long nowMs) {
-        List<ByteBuffer> markers = saved.open().stream()
+        if (!hasFailed) {
+            long toOffset =
+                    Math.max(queuedOffset, saved.endOffset() + saved.open().size());
+            queue(saved.tail().nextOffset(), toOffset, aborts(saved.open(), saved.endOffset(), nowMs), true);
+        }
+    }
+
+    private static ByteBuffer aborts(List<SavedLog.OpenTransaction> transactions, long firstOffset, long nowMs) {
+        List<ByteBuffer> markers = transactions.stream()
                 .map(open -> new TransactionMarker(false, 0).batch(open.producerId(), open.producerEpoch(), nowMs))
                 .toList();
         ByteBuffer batches = ByteBuffer.allocate(
                 markers.stream().mapToInt(ByteBuffer::remaining).sum());
-        long offset = saved.endOffset();
+        long offset = firstOffset;
         for (ByteBuffer marker : markers) {
             RecordBatch.at(marker, 0).stampBaseOffset(offset++);
             batches.put(marker);
         }
-        add(saved.tail().nextOffset(), offset, batches.flip(), true);
+        return batches.flip();
     }
 
-    private void add(long fromOffset, long toOffset, ByteBuffer batches, boolean isLast) {
-        if (hasFailed) {
-            return;
-        }
-        if (fromOffset > reach()) {
-            fault = "the backup lacks some of its records";
-            giveUp();
-            return;
-        }
+    private void queue(long fromOffset, long toOffset, ByteBuffer batches, boolean isLast) {
         queuedOffset = toOffset;
         pieces.add(new Piece(new RestoredRange(saved.startOffset(), fromOffset, toOffset), batches, isLast));
     }

@@ -26,6 +26,9 @@ record PointChoice(BackupStore store, Wish wish) {
      */
     Point find(Map<String, Long> begunMs) throws IOException, InterruptedException {
         List<String> all = store.keys(RunId.POINTS).reversed();
+        if (limit().isPresent()) {
+            limit().orElseThrow().checkIsPast(all);
+        }
         long untilMs = wish.untilMs().isPresent() ? wish.untilMs().get() : resumedMs(all, begunMs);
         List<String> keys =
                 all.stream().filter(key -> RunId.timeMsOf(key) <= untilMs).toList();
@@ -44,6 +47,9 @@ record PointChoice(BackupStore store, Wish wish) {
                     new Namesakes(store, wish).check(point.outline(), keys.subList(keys.indexOf(key) + 1, keys.size()));
                 }
                 checkComplete(point.outline(), keys);
+                if (limit().isPresent() && !hasBegun(point.outline(), begunMs)) {
+                    limit().orElseThrow().checkNamed(point.outline(), wish);
+                }
                 return point;
             }
             flaws.add(flaw.get());
@@ -55,16 +61,21 @@ record PointChoice(BackupStore store, Wish wish) {
                 + "; see 'ottla backup list'");
     }
 
+    private Optional<TimeLimit> limit() {
+        return wish.untilMs().map(untilMs -> new TimeLimit(store.job(), untilMs));
+    }
+
+    private boolean hasBegun(Outline point, Map<String, Long> begunMs) {
+        return wish.namesIn(point).keySet().stream().map(begunMs::get).anyMatch(Long.valueOf(point.timeMs())::equals);
+    }
+
     /** A restore of all topics does not continue one that has renamed its topic. */
     private long resumedMs(List<String> keys, Map<String, Long> begunMs) throws IOException, InterruptedException {
         Set<Long> timesMs = Set.copyOf(begunMs.values());
         for (String key : keys) {
             Long timeMs = RunId.timeMsOf(key);
             if (timesMs.contains(timeMs)
-                    && outlineOf(key).stream()
-                            .flatMap(point -> wish.namesIn(point).keySet().stream())
-                            .map(begunMs::get)
-                            .anyMatch(timeMs::equals)) {
+                    && outlineOf(key).filter(point -> hasBegun(point, begunMs)).isPresent()) {
                 return timeMs;
             }
         }
@@ -119,6 +130,6 @@ record PointChoice(BackupStore store, Wish wish) {
         if (wanted.isEmpty() || !missing.isEmpty()) {
             return Optional.of("has no topic " + (wanted.isEmpty() ? "to restore" : Names.shown(missing)));
         }
-        return Optional.empty();
+        return limit().flatMap(limit -> limit.flawOf(point));
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.restore;
 
+import io.ottla.broker.backup.format.Extent;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Pack;
 import io.ottla.broker.backup.job.Job;
@@ -7,17 +8,18 @@ import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.PackContent;
+import io.ottla.broker.backup.store.Remains;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Patience;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,16 +31,18 @@ final class Replay {
     private final Sender sender;
     private final Map<Long, Feed> byCopy = new LinkedHashMap<>();
     private final long beganMs;
+    private final Damage damage;
     private long bytes;
 
-    Replay(BackupStore store, BrokerCalls brokers, List<Target> topics) {
+    Replay(BackupStore store, BrokerCalls brokers, List<Target> topics, Wish wish) {
+        this.damage = new Damage(store, wish);
         this.store = store;
         this.job = store.job();
         this.sender = new Sender(brokers, job);
         this.beganMs = job.clock().steadyMs();
         for (Target topic : topics) {
             for (int partition = 0; partition < topic.saved().logs().size(); partition++) {
-                Feed feed = new Feed(topic, partition);
+                Feed feed = new Feed(topic, partition, damage::tell);
                 byCopy.put(feed.saved.copy(), feed);
             }
         }
@@ -51,7 +55,7 @@ final class Replay {
     /** Returns the names of the topics that lack records. The job's problems tell why. */
     Set<String> run(List<Index> indexes) throws IOException, InterruptedException {
         sender.deliver(byCopy.values());
-        Patience.Step<PackContent> reading = () -> new PackContent(Map.of(), Optional.empty());
+        Patience.Step<PackContent> reading = () -> PackContent.NONE;
         for (Index index : byCopy.isEmpty() ? List.<Index>of() : indexes) {
             for (Pack pack : packsOf(index)) {
                 Pack needed = pack.only(extent -> byCopy.containsKey(extent.copy())
@@ -64,32 +68,60 @@ final class Replay {
             }
         }
         send(reading.run());
-        byCopy.values().forEach(feed -> feed.addEnd(job.clock().nowMs()));
+        for (Feed feed : byCopy.values()) {
+            passHoleBefore(feed, feed.saved.tail().nextOffset());
+            feed.addEnd(job.clock().nowMs());
+        }
         sender.deliver(byCopy.values());
+        damage.conclude();
         return conclude();
     }
 
     /** The partitions that needed a damaged object notice the hole. */
     private List<Pack> packsOf(Index index) throws IOException, InterruptedException {
         try {
-            return store.packs(index);
-        } catch (DamageException damage) {
-            job.problem(damage.getMessage());
+            return damage.isAccepted() ? store.mendedPacks(index) : store.packs(index);
+        } catch (DamageException ofIndex) {
+            damage.note(ofIndex.getMessage());
             return List.of();
         }
     }
 
     private void send(PackContent content) throws IOException, InterruptedException {
-        content.damage().ifPresent(job::problem);
+        content.damage().ifPresent(damage::note);
         Set<Feed> fed = new LinkedHashSet<>();
-        content.intact().forEach((extent, batches) -> {
+        for (Extent extent : content.bytes().keySet()) {
             Feed feed = byCopy.get(extent.copy());
-            feed.add(extent, batches);
+            for (Remains.Stretch stretch : stretchesOf(extent, content)) {
+                passHoleBefore(feed, stretch.fromOffset());
+                feed.add(stretch.fromOffset(), stretch.toOffset(), stretch.batches());
+                bytes += stretch.batches().remaining();
+            }
             fed.add(feed);
-            bytes += extent.bytes();
-        });
+        }
         sender.deliver(fed);
         job.progress(this::progress);
+    }
+
+    private List<Remains.Stretch> stretchesOf(Extent extent, PackContent content) {
+        ByteBuffer stored = content.bytes().get(extent);
+        if (content.damaged().contains(extent)) {
+            return damage.isAccepted() ? Remains.of(extent, stored) : List.of();
+        }
+        return List.of(new Remains.Stretch(extent.fromOffset(), extent.toOffset(), stored));
+    }
+
+    private void passHoleBefore(Feed feed, long offset) throws IOException, InterruptedException {
+        if (!feed.hasHoleBefore(offset)) {
+            return;
+        }
+        if (damage.isAccepted()) {
+            // An unmounted volume must not pass for the loss of all further packs.
+            job.ask(store::open);
+            feed.bridge(offset, sender.openTransactions(feed), job.clock().nowMs());
+        } else {
+            damage.stop(feed);
+        }
     }
 
     private String progress() {

@@ -59,6 +59,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         Map<String, SavedTopic> chosen = chosenIn(point);
         Creation creation = new Creation(brokers, job(), clusterId, pointMs);
         List<Target> targets = begunAmong(chosen, live, creation);
+        new Damage(store, wish).check(point, chosen, targets);
         List<Creation.Plan> plans = new ArrayList<>();
         for (String name :
                 chosen.keySet().stream().filter(each -> !live.containsKey(each)).toList()) {
@@ -125,7 +126,8 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         Replay replay = new Replay(
                 store,
                 brokers,
-                targets.stream().filter(topic -> !topic.isFinished()).toList());
+                targets.stream().filter(topic -> !topic.isFinished()).toList(),
+                wish);
         Set<String> failed = replay.run(point.outline().indexes());
         List<Target> whole =
                 targets.stream().filter(topic -> !failed.contains(topic.name())).toList();

@@ -1,10 +1,14 @@
 package io.ottla.broker.backup.restore;
 
+import io.ottla.broker.backup.format.SavedLog;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Leaders;
 import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.io.Uuid;
@@ -55,6 +59,30 @@ final class Sender {
                 patience.pause();
             }
         }
+    }
+
+    /** Delivers the feed's pieces, and returns the transactions that are open after them. */
+    List<SavedLog.OpenTransaction> openTransactions(Feed feed) throws IOException, InterruptedException {
+        deliver(List.of(feed));
+        return feed.hasFailed()
+                ? List.of()
+                : job.ask(() -> {
+                    var leader = new Leaders()
+                            .learn(Topics.named(brokers, List.of(feed.name.topic())))
+                            .of(feed.name, feed.topic.id())
+                            .orElseThrow(() -> new IOException(feed.name + " has no leader"));
+                    var reply = PartitionReads.producers(
+                            brokers, new LedPartition(feed.topic.id(), feed.name, leader.brokerId()), List.of());
+                    return LastingException.check("read the producers of " + feed.name, reply)
+                            .activeProducers()
+                            .stream()
+                            .filter(producer -> producer.currentTxnStartOffset() >= 0)
+                            .map(producer -> new SavedLog.OpenTransaction(
+                                    producer.producerId(),
+                                    (short) producer.producerEpoch(),
+                                    producer.currentTxnStartOffset()))
+                            .toList();
+                });
     }
 
     private static List<Feed> waiting(Collection<Feed> feeds) {

@@ -67,6 +67,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                     .put("time", Shown.time(point.timeMs()))
                     .put("timeMs", point.timeMs())
                     .put("complete", point.isComplete())
+                    .put("endTime", Shown.time(point.endMs()))
                     .put("topics", point.topicIds().size())
                     .put("partitions", point.partitions())
                     .put("copiedBytes", copiedBytes)
@@ -81,6 +82,9 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         Checkpoints checkpoints = new Checkpoints(store);
         Draft draft = begin(offers, checkpoints.base(order.isFull()));
         try {
+            if (order.isFull()) {
+                checkpoints.noteFull(draft.run());
+            }
             return save(offers, draft, checkpoints);
         } catch (UnwrittenException refusal) {
             if (order.keepWithinMs().isPresent()) {
@@ -92,7 +96,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
 
     private Result save(Offers offers, Draft draft, Checkpoints checkpoints) throws IOException, InterruptedException {
         long copiedBytes = new Passes(offers, job(), draft, checkpoints, order.bytesPerSecond()).run();
-        draft.repackIfDue();
+        draft.checkAndRepack();
         Point point = draft.toPoint();
         checkpoints.finish(draft.run(), point);
         Outline outline = point.outline();
@@ -193,7 +197,9 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         if (order.isFull() || newest.repackedMs() == newest.outline().timeMs()) {
             attempt("the point is saved, but unused objects are not deleted", new Pruning(store)::deleteUnused);
         }
-        attempt("the point is saved, but old points are not deleted", () -> deletePointsBefore(newest.outline()));
+        attempt(
+                "the point is saved, but old points are not deleted",
+                () -> deletePointsBefore(newest.outline(), Pruning.Room.ENOUGH));
     }
 
     /** Prunes without a new point, which a full store cannot take. Ages count from the last complete one. */
@@ -202,7 +208,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
             Optional<Outline> complete = store.outline(key)
                     .filter(point -> point.isComplete() && !point.topicIds().isEmpty());
             if (complete.isPresent()) {
-                deletePointsBefore(complete.get());
+                attempt("old points are not deleted", () -> deletePointsBefore(complete.get(), Pruning.Room.NONE));
                 break;
             }
         }
@@ -211,9 +217,9 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         new Pruning(store).deleteUnused(key -> !mayBeNamed && RunId.in(key).equals(RunId.in(refusedKey)));
     }
 
-    private void deletePointsBefore(Outline newest) throws IOException, InterruptedException {
+    private void deletePointsBefore(Outline newest, Pruning.Room room) throws IOException, InterruptedException {
         Set<Long> usedMs = job().ask(() -> pointsInUse(newest));
-        new Pruning(store).deleteOldPoints(newest.timeMs(), order.keepWithinMs().orElseThrow(), usedMs);
+        new Pruning(store).deleteOldPoints(newest.timeMs(), order.keepWithinMs().orElseThrow(), usedMs, room);
     }
 
     /** The times of the points that unfinished restores in this cluster need. Their topics are in no point. */

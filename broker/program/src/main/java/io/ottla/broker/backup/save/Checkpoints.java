@@ -34,7 +34,8 @@ final class Checkpoints {
     }
 
     /**
-     * Returns the newest point or checkpoint that is intact. Afterwards, the clock is past the times of all of them.
+     * Returns the newest point or checkpoint that is intact, and needs no object from before the last full run.
+     * Afterwards, the clock is past the times of all of them.
      *
      * @param isFull true to use none
      */
@@ -45,16 +46,39 @@ final class Checkpoints {
         if (!keys.isEmpty()) {
             awaitTimeAfter(keys.getLast());
         }
+        long fullMs = 0;
+        for (String key : store.keys(RunId.FULL_RUNS)) {
+            awaitTimeAfter(key);
+            fullMs = RunId.timeMsOf(key);
+        }
         for (String key : isFull ? List.<String>of() : keys.reversed()) {
+            if (RunId.timeMsOf(key) < fullMs) {
+                job.say("All records are copied anew, since a run with --full has begun.");
+                break;
+            }
             try {
                 Point point = store.point(key);
-                lastKey = Optional.of(key).filter(found -> found.startsWith(RunId.CHECKPOINTS));
-                return hasIndexes(point) ? point : Point.empty(job.clock().nowMs());
+                if (!hasIndexBefore(point, fullMs)) {
+                    lastKey = Optional.of(key).filter(found -> found.startsWith(RunId.CHECKPOINTS));
+                    return hasIndexes(point) ? point : Point.empty(job.clock().nowMs());
+                }
             } catch (DamageException damage) {
                 job.say("An earlier point serves as the base, since " + damage.getMessage() + ".");
             }
         }
         return Point.empty(job.clock().nowMs());
+    }
+
+    /** True for a run that had chosen its base before it could know of a full run. */
+    private static boolean hasIndexBefore(Point point, long timeMs) {
+        return point.outline().indexes().stream().anyMatch(index -> RunId.timeMsOf(index.key()) < timeMs);
+    }
+
+    /** Keeps later runs from going on from an earlier point, also while this one runs, or if it is interrupted. */
+    void noteFull(RunId run) throws IOException, InterruptedException {
+        store.put(
+                run.keyIn(RunId.FULL_RUNS),
+                ObjectBody.of(Point.empty(run.timeMs()).toBytes()));
     }
 
     /** A point from the future would pass for the newest for as long. */

@@ -101,7 +101,10 @@ final class Copier {
 
     private void round(List<LogTask> tasks, Set<Long> undecidedProducers) throws IOException, InterruptedException {
         long askedMs = job.clock().nowMs();
-        ObjLongConsumer<LogTask> mark = (task, offset) -> task.marked(offset, askedMs, undecidedProducers);
+        ObjLongConsumer<LogTask> mark = (task, offset) -> {
+            task.marked(offset, askedMs, undecidedProducers);
+            task.markArrived(job.clock().nowMs());
+        };
         List<List<LogTask>> reached = byLeader(tasks).stream()
                 .filter(led -> locateAt(led) && list(led, LogTask.Step.MARK, PartitionReads.LATEST, mark))
                 .toList();

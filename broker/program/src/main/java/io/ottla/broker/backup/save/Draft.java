@@ -2,6 +2,7 @@ package io.ottla.broker.backup.save;
 
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.format.SavedAccess;
@@ -10,9 +11,11 @@ import io.ottla.broker.backup.format.SavedLog;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.Holes;
 import io.ottla.broker.backup.store.PackWriter;
 import io.ottla.broker.backup.upkeep.Repacking;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,12 +94,21 @@ final class Draft {
         writer.add(taken.copy(), taken.fromOffset(), taken.toOffset(), taken.batches());
     }
 
-    /** After damage, each later run tries again, and so tells of it. */
-    void repackIfDue() throws IOException, InterruptedException {
-        if (run.timeMs() - repackedMs < store.job().limits().upkeepMs()) {
-            return;
-        }
+    /** Checks the older objects, and repacks once a day. After damage, each later run tries again, and so tells of it. */
+    void checkAndRepack() throws IOException, InterruptedException {
         flush();
+        boolean isDue = run.timeMs() - repackedMs >= store.job().limits().upkeepMs();
+        if (isDue || Holes.areLikely(store, indexes)) {
+            Holes holes = Holes.find(store, indexes, savedTopics());
+            if (!holes.isEmpty()) {
+                store.job().problem(holes.text() + "; --full makes a point that needs no earlier object");
+            } else if (isDue) {
+                repack();
+            }
+        }
+    }
+
+    private void repack() throws IOException, InterruptedException {
         try {
             indexes = new Repacking(store, writer, savedTopics()).run(indexes);
             repackedMs = run.timeMs();
@@ -117,12 +129,27 @@ final class Draft {
         int partitions = tasks.values().stream().mapToInt(List::size).sum();
         var outline = new Outline(
                 run.timeMs(),
+                overrun(),
                 ids,
                 partitions,
                 indexes,
                 List.copyOf(incomplete),
                 store.job().problems());
         return new Point(outline, tally.nextCopy(), repackedMs, access, savedTopics(), groups);
+    }
+
+    /** Leaves out the schemas, which are copied last on purpose. */
+    private Overrun overrun() {
+        List<LogTask> logs = tasks(task -> !task.name.topic().equals(SchemaTopic.NAME));
+        return new Overrun(
+                logs.stream()
+                        .mapToLong(task -> task.writtenByMs() - run.timeMs())
+                        .reduce(0, Math::max),
+                logs.stream()
+                        .filter(LogTask::hasLateRecords)
+                        .map(task -> task.name.topic())
+                        .distinct()
+                        .toList());
     }
 
     private void flush() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.save;
 
+import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.SavedLog;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Leaders;
@@ -58,6 +59,14 @@ final class LogTask {
     private Set<Long> undecidedProducers = Set.of();
     private long markOffset;
     private long markMs;
+
+    /** The run's first mark, and the time by which the leader had told it; -1 before. */
+    private long firstMarkOffset = -1;
+
+    private long firstMarkMs;
+
+    /** The time by which all records that this run has taken were written; 0 if it took none. */
+    private long writtenByMs;
 
     /** The mark, or a later offset below which compaction has kept the newer values of the keys. */
     private long goalOffset;
@@ -174,6 +183,23 @@ final class LogTask {
         }
     }
 
+    /** Notes the time of the answer for {@link #marked}. */
+    void markArrived(long nowMs) {
+        if (firstMarkOffset < 0) {
+            firstMarkOffset = markOffset;
+            firstMarkMs = nowMs;
+        }
+    }
+
+    long writtenByMs() {
+        return writtenByMs;
+    }
+
+    /** True if the run has gone on beyond its first mark, and took records there long after it. */
+    boolean hasLateRecords() {
+        return writtenByMs - firstMarkMs > Overrun.USUAL_MS;
+    }
+
     private void confirm() {
         copy.confirmIn(leader.epoch());
         step = Step.COPY;
@@ -213,6 +239,9 @@ final class LogTask {
                     fromOffset = Math.min(fromOffset, batch.baseOffset());
                     batches.add(batch.bytes());
                     copy.add(batch, askedMs);
+                    if (!batch.isControl()) {
+                        writtenByMs = Math.max(writtenByMs, batch.baseOffset() < firstMarkOffset ? firstMarkMs : nowMs);
+                    }
                     endIfComplete();
                 }
             }

@@ -8,11 +8,18 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.object.ArchivedObjectException;
+import io.ottla.storage.object.MissingObjectException;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.storage.object.TooLargeException;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,9 +36,22 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
 
     /** Checks that this is a backup that this release can read, and returns its cluster's id. */
     public String open() throws IOException {
-        return label().orElseThrow(
-                        () -> new LastingException("there is no backup: " + missing(LABEL) + "; check --path"))
-                .clusterId();
+        Optional<Label> label = label();
+        if (label.isPresent()) {
+            return label.get().clusterId();
+        }
+        Bucket tiered = new Bucket(objects, new RemoteKeys(prefix));
+        throw new LastingException(
+                tiered.owner().isEmpty() && tiered.topics().isEmpty()
+                        ? "there is no backup: " + missing(LABEL) + "; check --path"
+                        : "--path names the store of tiered storage, where " + missing(LABEL)
+                                + "; for its topics, run 'ottla remote restore --config FILE' with a broker's settings");
+    }
+
+    /** True if a backup has this prefix, with or without its last slash. */
+    public static boolean existsAt(ObjectStore objects, String prefix) throws IOException {
+        return objects.find(prefix + (prefix.isEmpty() || prefix.endsWith("/") ? "" : "/") + LABEL)
+                .isPresent();
     }
 
     /** Begins a backup of this cluster, unless there is one. Fails at once if the store's settings are wrong. */
@@ -63,7 +83,7 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
             objects.list(prefix + folder, object -> {
                 String key = object.key().substring(prefix.length());
                 if (RunId.in(key).isPresent()) {
-                    found.add(new StoredObject(key, object.sizeBytes(), object.modifiedMs()));
+                    found.add(object.withKey(key));
                 }
             });
             found.sort(Comparator.comparing(StoredObject::key));
@@ -89,16 +109,60 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
         return read(index.key(), index::packsIn);
     }
 
+    /** Like {@link #packs}, for an index that no point names. */
+    public List<Pack> packsAt(String key) throws IOException, InterruptedException {
+        return read(key, Index::parse);
+    }
+
+    /** Like {@link #packs}, but gets over one wrong byte. All records of the packs would be lost with it. */
+    public List<Pack> mendedPacks(Index index) throws IOException, InterruptedException {
+        return read(
+                index.key(),
+                bytes -> index.packsIn(WrongByte.mended(ByteBuffer.wrap(bytes), index.crc())
+                        .map(ByteBuffer::array)
+                        .orElse(bytes)));
+    }
+
+    /** Copies a point as it is, with the fields that a later release may have added. */
+    public void copyPoint(String fromKey, String toKey) throws IOException, InterruptedException {
+        put(toKey, read(fromKey, bytes -> {
+            Outline.parse(bytes);
+            return ObjectBody.of(bytes);
+        }));
+    }
+
     private <T> T read(String key, Function<byte[], T> parser) throws IOException, InterruptedException {
-        return job.ask(() -> find(key, parser)).orElseThrow(() -> new DamageException(missing(key)));
+        return reading(key, () -> find(key, parser).orElseThrow(() -> new DamageException(missing(key))));
+    }
+
+    /**
+     * Repeats the read of one object.
+     *
+     * @throws DamageException when the object is missing or archived, or stays unreadable while the store works
+     */
+    <T> T reading(String key, Patience.Step<T> read) throws IOException, InterruptedException {
+        try {
+            return job.ask(() -> {
+                try {
+                    return read.run();
+                } catch (MissingObjectException | ArchivedObjectException lost) {
+                    throw new DamageException(lost);
+                }
+            });
+        } catch (IOException failure) {
+            if (failure instanceof LastingException || label().isEmpty()) {
+                throw failure;
+            }
+            throw new DamageException("the object " + prefix + key + " cannot be read: " + RefusalReason.of(failure));
+        }
     }
 
     private <T> Optional<T> find(String key, Function<byte[], T> parser) throws IOException {
         for (int reads = 1; ; reads++) {
             try {
                 return objects.find(prefix + key, PARSED_BYTES_MAX).map(parser);
-            } catch (TooLargeException tooLarge) {
-                throw new DamageException(tooLarge.getMessage());
+            } catch (TooLargeException | ArchivedObjectException unreadable) {
+                throw new DamageException(unreadable);
             } catch (IllegalArgumentException damage) {
                 if (reads == READS_MAX) {
                     throw new DamageException(damaged(key, damage.getMessage()));

@@ -1,12 +1,14 @@
 package io.ottla.broker.backup.upkeep;
 
 import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.backup.store.Holes;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
@@ -31,6 +33,8 @@ public final class Listing {
     /** The times of each topic's points. A topic that was deleted and created again has two entries. */
     private final Map<Identity, LongSummaryStatistics> topics = new LinkedHashMap<>();
 
+    private int removed;
+
     private record Identity(String name, Uuid id) {}
 
     private record Row(long timeMs, List<String> topics, int partitions, long bytes, List<String> problems) {
@@ -54,11 +58,14 @@ public final class Listing {
 
     private Listing() {}
 
-    /** @param maxAgeMs makes it a problem if the newest complete point is older */
+    /** @param maxAgeMs makes it a problem if the newest complete point with topics is older, or lacks an object */
     public static Listing of(BackupStore store, Optional<Long> maxAgeMs) throws IOException, InterruptedException {
         Listing listing = new Listing();
         forEachPoint(store, listing::add);
-        maxAgeMs.ifPresent(limitMs -> listing.checkAge(store.job(), limitMs));
+        listing.removed = store.keys(RunId.REMOVED).size();
+        if (maxAgeMs.isPresent()) {
+            listing.checkNewest(store, maxAgeMs.get());
+        }
         return listing;
     }
 
@@ -95,18 +102,33 @@ public final class Listing {
                         .accept(point.timeMs()));
     }
 
-    private void checkAge(Job job, long maxAgeMs) {
-        OptionalLong ageMs = rows.stream()
-                .filter(row -> row.problems().isEmpty())
-                .mapToLong(row -> job.clock().nowMs() - row.timeMs())
-                .min();
-        if (ageMs.isEmpty()) {
-            job.problem("the backup has no complete point");
-        } else if (ageMs.getAsLong() < -Limits.CLOCK_SKEW_MAX_MS) {
-            job.problem("the newest complete point is " + Words.span(-ageMs.getAsLong())
+    private void checkNewest(BackupStore store, long maxAgeMs) throws IOException, InterruptedException {
+        OptionalLong newestMs = rows.stream()
+                .filter(row -> row.problems().isEmpty() && !row.topics().isEmpty())
+                .mapToLong(Row::timeMs)
+                .max();
+        if (newestMs.isEmpty()) {
+            store.job().problem("the backup has no complete point with topics");
+            return;
+        }
+        checkAge(store.job(), store.job().clock().nowMs() - newestMs.getAsLong(), maxAgeMs);
+        for (String key : store.keys(RunId.POINTS)) {
+            if (RunId.timeMsOf(key) == newestMs.getAsLong()) {
+                Point point = store.point(key);
+                Holes holes = Holes.find(store, point.outline().indexes(), point.topics());
+                if (!holes.isEmpty()) {
+                    store.job().problem("in the newest complete point, " + holes.text());
+                }
+            }
+        }
+    }
+
+    private static void checkAge(Job job, long ageMs, long maxAgeMs) {
+        if (ageMs < -Limits.CLOCK_SKEW_MAX_MS) {
+            job.problem("the newest complete point is " + Words.span(-ageMs)
                     + " ahead of this machine's clock, so its age is unknown");
-        } else if (ageMs.getAsLong() > maxAgeMs) {
-            job.problem("the newest complete point is " + Words.span(ageMs.getAsLong()) + " old, and --max-age allows "
+        } else if (ageMs > maxAgeMs) {
+            job.problem("the newest complete point with topics is " + Words.span(ageMs) + " old, and --max-age allows "
                     + Words.span(maxAgeMs));
         }
     }
@@ -124,6 +146,10 @@ public final class Listing {
             String remark = times.getMax() < rows.getLast().timeMs() ? " (gone since)" : "";
             lines.add(
                     TOPIC_ROW.formatted(Shown.time(times.getMin()), Shown.time(times.getMax()), topic.name() + remark));
+        }
+        if (removed > 0) {
+            lines.add("");
+            lines.add("'ottla backup undelete' can bring back " + Words.some(removed, "removed point") + ".");
         }
         return lines;
     }

@@ -13,24 +13,33 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Deletes old points, and the objects that no point needs. Objects with other names than a run's are left alone. */
 public record Pruning(BackupStore store) {
+    /** The room in the store. Without any, no point is kept among the {@link RemovedPoints}. */
+    public enum Room {
+        ENOUGH,
+        NONE
+    }
+
     /**
      * Deletes the points that are older than {@code keepWithinMs}. A point's age leaves out the longest pause between the
      * points since. Otherwise, one run after an outage, or with a wrong clock, would delete all others.
      *
      * @param newestMs the time of the newest complete point
      * @param usedMs the times of points that stay at any age
+     * @throws IOException when an old point stays, after the others are deleted
      */
-    public void deleteOldPoints(long newestMs, long keepWithinMs, Set<Long> usedMs)
+    public void deleteOldPoints(long newestMs, long keepWithinMs, Set<Long> usedMs, Room room)
             throws IOException, InterruptedException {
+        List<String> all = store.keys(RunId.POINTS);
         List<String> old = new ArrayList<>();
         long laterMs = newestMs;
         long pauseMs = 0;
-        for (String key : store.keys(RunId.POINTS).reversed()) {
+        for (String key : all.reversed()) {
             long timeMs = Math.min(newestMs, RunId.timeMsOf(key));
             pauseMs = Math.max(pauseMs, laterMs - timeMs);
             laterMs = timeMs;
@@ -38,14 +47,47 @@ public record Pruning(BackupStore store) {
                 old.add(key);
             }
         }
-        for (String key : old.reversed()) {
-            store.delete(key);
+        if (isMostOf(all, old)) {
+            warnAndKeep(old, keepWithinMs, room);
         }
-        if (!old.isEmpty()) {
+        Deletions deletions = new Deletions(store);
+        SequencedSet<String> gone = deletions.delete(old.reversed());
+        if (!gone.isEmpty()) {
             store.job()
-                    .say("Removed " + Words.some(old.size(), "point") + " up to "
-                            + Shown.time(RunId.timeMsOf(old.getFirst())) + ".");
+                    .say("Removed " + Words.some(gone.size(), "point") + " up to "
+                            + Shown.time(RunId.timeMsOf(gone.getLast())) + ".");
         }
+        if (room == Room.NONE && !deletions.delete(store.keys(RunId.REMOVED)).isEmpty()) {
+            store.job().say("To make room, the points that were removed earlier are now gone for good.");
+        }
+        if (deletions.refusals().isPresent()) {
+            throw new IOException(deletions.refusals().orElseThrow());
+        }
+    }
+
+    /** True for most points, or for several that cover most of the time. The old ones begin with the newest. */
+    private static boolean isMostOf(List<String> all, List<String> old) {
+        if (old.size() < 2) {
+            return false;
+        }
+        long firstMs = RunId.timeMsOf(old.getLast());
+        return 2 * old.size() > all.size()
+                || 2 * (RunId.timeMsOf(old.getFirst()) - firstMs) > RunId.timeMsOf(all.getLast()) - firstMs;
+    }
+
+    /** Copies all points before the first is deleted. After an interruption, the rest would no longer be most of them. */
+    private void warnAndKeep(List<String> old, long keepWithinMs, Room room) throws IOException, InterruptedException {
+        String warning =
+                "Warning: --keep-within is " + Words.span(keepWithinMs) + ", which removes most of the history. ";
+        if (room == Room.NONE) {
+            store.job().say(warning + "The store takes no objects, so this cannot be undone.");
+            return;
+        }
+        RemovedPoints removed = new RemovedPoints(store);
+        removed.keep(old);
+        store.job()
+                .say(warning + "If that is a mistake, correct it, and run 'ottla backup undelete' within "
+                        + Words.span(removed.keptMs()) + ". The space is freed after that time.");
     }
 
     /**
@@ -61,9 +103,14 @@ public record Pruning(BackupStore store) {
     /** @param isAbandoned true for the keys that no run is about to name, however young they are */
     public void deleteUnused(Predicate<String> isAbandoned) throws IOException, InterruptedException {
         List<StoredObject> points = store.list(RunId.POINTS);
-        long youngMs = points.stream().mapToLong(StoredObject::modifiedMs).max().orElse(0)
-                - store.job().limits().upkeepMs();
-        delete(RunId.CHECKPOINTS, object -> object.modifiedMs() < youngMs);
+        long newestMs =
+                points.stream().mapToLong(StoredObject::modifiedMs).max().orElse(0);
+        long youngMs = newestMs - store.job().limits().upkeepMs();
+        long undoableMs = newestMs - new RemovedPoints(store).keptMs();
+        Deletions deletions = new Deletions(store);
+        delete(deletions, RunId.CHECKPOINTS, object -> object.modifiedMs() < youngMs);
+        delete(deletions, RunId.FULL_RUNS, object -> object.modifiedMs() < youngMs);
+        delete(deletions, RunId.REMOVED, object -> object.modifiedMs() < undoableMs);
         Optional<Set<Index>> indexes = namedIndexes();
         if (indexes.isEmpty()) {
             return;
@@ -76,37 +123,46 @@ public record Pruning(BackupStore store) {
         Predicate<StoredObject> isUnused = object ->
                 !used.contains(object.key()) && (object.modifiedMs() < youngMs || isAbandoned.test(object.key()));
         // The indexes go first: a run goes on from a point only if all its indexes exist.
-        long bytes = delete(RunId.INDEXES, isUnused) + delete(RunId.PACKS, isUnused);
-        store.objects().dropUnfinished(store.prefix() + RunId.PACKS, key -> true, youngMs);
+        long bytes = delete(deletions, RunId.INDEXES, isUnused);
+        for (StoredObject refused :
+                store.list(RunId.INDEXES).stream().filter(isUnused).toList()) {
+            store.packsAt(refused.key()).forEach(pack -> used.add(pack.key()));
+        }
+        bytes += delete(deletions, RunId.PACKS, isUnused);
         if (bytes > 0) {
             store.job().say("Freed " + Shown.bytes(bytes) + " that no point needs.");
         }
+        deletions.tellRefusals();
+        store.objects().dropUnfinished(store.prefix() + RunId.PACKS, key -> true, youngMs);
     }
 
     /** Empty if another run has removed an object meanwhile. Its successor may be missing from the listing. */
     private Optional<Set<Index>> namedIndexes() throws IOException, InterruptedException {
+        Set<String> keys = new LinkedHashSet<>();
+        // A point may be on its way between two folders, in either direction.
+        for (String folder : List.of(RunId.CHECKPOINTS, RunId.REMOVED, RunId.POINTS, RunId.REMOVED)) {
+            keys.addAll(store.keys(folder));
+        }
         Set<Index> indexes = new LinkedHashSet<>();
-        for (String folder : List.of(RunId.CHECKPOINTS, RunId.POINTS)) {
-            for (String key : store.keys(folder)) {
-                Optional<Outline> outline = store.outline(key);
-                if (outline.isEmpty()) {
-                    return Optional.empty();
-                }
-                indexes.addAll(outline.get().indexes());
+        for (String key : keys) {
+            Optional<Outline> outline = store.outline(key);
+            if (outline.isEmpty()) {
+                return Optional.empty();
             }
+            indexes.addAll(outline.get().indexes());
         }
         return Optional.of(indexes);
     }
 
-    private long delete(String folder, Predicate<StoredObject> isUnused) throws IOException, InterruptedException {
-        long bytes = 0;
-        for (StoredObject object : store.list(folder)) {
-            if (isUnused.test(object)) {
-                store.job().progress(() -> "deleting " + object.key());
-                store.delete(object.key());
-                bytes += object.sizeBytes();
-            }
-        }
-        return bytes;
+    /** Returns the freed bytes. */
+    private long delete(Deletions deletions, String folder, Predicate<StoredObject> isUnused)
+            throws IOException, InterruptedException {
+        List<StoredObject> unused = store.list(folder).stream().filter(isUnused).toList();
+        Set<String> gone =
+                deletions.delete(unused.stream().map(StoredObject::key).toList());
+        return unused.stream()
+                .filter(object -> gone.contains(object.key()))
+                .mapToLong(StoredObject::sizeBytes)
+                .sum();
     }
 }

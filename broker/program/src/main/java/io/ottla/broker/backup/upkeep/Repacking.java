@@ -50,7 +50,6 @@ public final class Repacking {
      * @throws LastingException when an object is damaged
      */
     public List<Index> run(List<Index> indexes) throws IOException, InterruptedException {
-        checkSizes(indexes);
         if (indexes.size() == 1
                 && store.packs(indexes.getFirst()).stream().map(this::liveOf).noneMatch(this::isWasteful)) {
             return indexes;
@@ -63,19 +62,6 @@ public final class Repacking {
         }
         release();
         return writer.flush();
-    }
-
-    /** Otherwise, each later point would pass for complete without a lost pack. */
-    private void checkSizes(List<Index> indexes) throws IOException, InterruptedException {
-        PackSizes sizes = PackSizes.of(store);
-        for (Index index : indexes) {
-            for (Pack pack : store.packs(index)) {
-                Optional<String> damage = sizes.damageOf(pack);
-                if (damage.isPresent() && !liveOf(pack).extents().isEmpty()) {
-                    throw new LastingException(damage.get());
-                }
-            }
-        }
     }
 
     private Pack liveOf(Pack pack) {
@@ -123,7 +109,7 @@ public final class Repacking {
                     extent.copy(),
                     extent.fromOffset(),
                     extent.toOffset(),
-                    List.of(content.intact().get(extent)));
+                    List.of(content.bytes().get(extent)));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.backup.store.ListedPacks;
 import io.ottla.broker.backup.store.PackContent;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.json.JsonObject;
@@ -35,6 +36,7 @@ public final class Validation {
 
     private int points;
     private long bytes;
+    private boolean hasTopics;
 
     /** @param isDeep true to read the packs, and not only their sizes */
     public Validation(BackupStore store, boolean isDeep) {
@@ -45,9 +47,12 @@ public final class Validation {
 
     public JsonObject run() throws IOException, InterruptedException {
         Listing.forEachPoint(store, this::note);
-        PackSizes sizes = PackSizes.of(store);
+        if (points > 0 && !hasTopics) {
+            job.problem("no point has a topic; check --topics, --exclude and the user's rights");
+        }
+        ListedPacks listed = new ListedPacks(store);
         for (Index index : indexes.keySet()) {
-            check(index, sizes);
+            check(index, listed);
         }
         damage.forEach((message, times) -> job.problem(message + "; the points from " + Shown.time(times.getMin())
                 + " to " + Shown.time(times.getMax()) + " need it"));
@@ -66,21 +71,21 @@ public final class Validation {
 
     private void note(Outline point) {
         points++;
+        hasTopics |= !point.topicIds().isEmpty();
         point.indexes()
                 .forEach(index -> indexes.computeIfAbsent(index, first -> new LongSummaryStatistics())
                         .accept(point.timeMs()));
     }
 
-    private void check(Index index, PackSizes sizes) throws IOException, InterruptedException {
+    private void check(Index index, ListedPacks listed) throws IOException, InterruptedException {
         Consumer<String> report = message -> damage.computeIfAbsent(message, first -> new LongSummaryStatistics())
                 .combine(indexes.get(index));
         try {
             for (Pack pack : store.packs(index)) {
                 if (!packs.containsKey(pack.key())) {
-                    packs.put(pack.key(), damageOf(pack, sizes));
+                    packs.put(pack.key(), damageOf(pack, listed));
                     bytes += pack.bytes();
-                    job.progress(() -> "checked " + packs.size() + " of up to "
-                            + Words.some(sizes.byKey().size(), "object"));
+                    job.progress(() -> "checked " + packs.size() + " of up to " + Words.some(listed.count(), "object"));
                 }
                 packs.get(pack.key()).ifPresent(report);
             }
@@ -89,8 +94,8 @@ public final class Validation {
         }
     }
 
-    private Optional<String> damageOf(Pack pack, PackSizes sizes) throws IOException, InterruptedException {
-        Optional<String> ofSize = sizes.damageOf(pack);
-        return isDeep && ofSize.isEmpty() ? PackContent.read(store, pack).damage() : ofSize;
+    private Optional<String> damageOf(Pack pack, ListedPacks listed) throws IOException, InterruptedException {
+        Optional<String> known = listed.damageOf(pack).map(ListedPacks.Damage::text);
+        return isDeep && known.isEmpty() ? PackContent.read(store, pack).damage() : known;
     }
 }

@@ -36,16 +36,17 @@ public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls,
     private static final long PAUSE_MS = 500;
 
     /**
-     * Returns the number of exported segments of each partition.
+     * Returns the number of exported segments of each partition. A dry run exports none.
      *
      * @throws IOException with a message for the user, if Kafka must not start yet
      */
-    public Map<RemotePartition, Integer> run(Consumer<String> say) throws IOException, InterruptedException {
+    public Map<RemotePartition, Integer> run(Consumer<String> say, boolean isDryRun)
+            throws IOException, InterruptedException {
         MetadataResponse cluster = Topics.all(calls);
         if (!bucket.owner().equals(Optional.of(cluster.clusterId().strip()))) {
             throw new IOException("the bucket is not that of this cluster; check the store and rsm.config.key.prefix");
         }
-        Uuid kafkasTopicId = findOrCreateTopic(cluster);
+        Uuid kafkasTopicId = findOrCreateTopic(cluster, isDryRun);
         Set<Uuid> live = cluster.topics().stream()
                 .map(MetadataResponse.MetadataResponseTopic::topicId)
                 .collect(Collectors.toSet());
@@ -57,33 +58,40 @@ public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls,
                 continue;
             }
             for (RemotePartition partition : bucket.partitions(topic.getValue(), topic.getKey())) {
+                if (isDryRun) {
+                    say.accept("Would export " + partition + ".");
+                    continue;
+                }
                 segments.put(partition, await(new ExportNote(bucket, partition, kafkasTopicId)));
                 say.accept("Exported " + partition + ". Segments: " + segments.get(partition));
             }
         }
-        say.accept("Kafka can take over. The brokers keep " + KafkaSegmentTopic.NAME + " up to date.");
+        say.accept(
+                isDryRun
+                        ? "Would create " + KafkaSegmentTopic.NAME + " unless it exists. Nothing was changed."
+                        : "Kafka can take over. The brokers keep " + KafkaSegmentTopic.NAME + " up to date.");
         return segments;
     }
 
-    private Uuid findOrCreateTopic(MetadataResponse cluster) throws IOException {
+    private Uuid findOrCreateTopic(MetadataResponse cluster, boolean isDryRun) throws IOException {
         for (var topic : cluster.topics()) {
             if (topic.name().equals(KafkaSegmentTopic.NAME)) {
                 return topic.topicId();
             }
         }
-        return createTopic(Math.min(REPLICAS, cluster.brokers().size()));
+        return createTopic(Math.min(REPLICAS, cluster.brokers().size()), isDryRun);
     }
 
-    private Uuid createTopic(int defaultReplicas) throws IOException {
+    private Uuid createTopic(int defaultReplicas, boolean isDryRun) throws IOException {
         int replicas = number("replication.factor", defaultReplicas);
         int partitions = number("num.partitions", PARTITIONS);
         var configs = new TreeMap<>(Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
         configs.put("min.insync.replicas", Integer.toString(number("min.isr", Math.min(IN_SYNC_REPLICAS, replicas))));
         var topic = new Topics.NewTopic(KafkaSegmentTopic.NAME, partitions, replicas, configs);
-        var result = Topics.create(calls, topic.request(TIMEOUT_MS));
+        var result = Topics.create(calls, topic.request(TIMEOUT_MS).validateOnly(isDryRun));
         if (result.error() == ErrorCode.INVALID_REPLICATION_FACTOR && defaultReplicas > 1) {
             // Some brokers are cordoned. A configured number fails again.
-            return createTopic(defaultReplicas - 1);
+            return createTopic(defaultReplicas - 1, isDryRun);
         }
         return result.orThrow(refused -> "cannot create " + topic.name() + ": " + refused.reason())
                 .topicId();

@@ -1,5 +1,5 @@
 /**
- * {@code ottla restore}. It copies no records: a leader with an empty log continues after the segments in the bucket.
+ * {@code ottla remote restore}. It copies no records: a leader with an empty log continues after the segments in the bucket.
  *
  * <pre>
  *   TopicChoice       finds the topics in the bucket

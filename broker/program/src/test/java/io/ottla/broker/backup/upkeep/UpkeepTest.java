@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.format.SavedAccess;
@@ -95,7 +96,7 @@ class UpkeepTest {
     }
 
     private void point(String key) throws Exception {
-        var outline = new Outline(timeMs, Map.of(), 0, indexes, List.of(), List.of());
+        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, indexes, List.of(), List.of());
         store.put(key, ObjectBody.of(new Point(outline, 0, 0, SavedAccess.UNKNOWN, List.of(), List.of()).toBytes()));
     }
 
@@ -132,7 +133,7 @@ class UpkeepTest {
         pruning.deleteUnused();
         assertThat(store.keys(RunId.PACKS)).hasSize(4);
         point(run().pointKey());
-        pruning.deleteOldPoints(timeMs, 0, Set.of());
+        pruning.deleteOldPoints(timeMs, 0, Set.of(), Pruning.Room.ENOUGH);
         pruning.deleteUnused();
 
         assertThat(objects.list(RunId.PACKS))

@@ -159,7 +159,10 @@ class BackupSimulationTest {
             Runnable restore = () -> commands.restore(new Wish(
                     suffix.isEmpty() ? Map.of() : names,
                     any -> false,
-                    Optional.of(point.outline().timeMs()),
+                    Optional.of(
+                            point.outline().overrun().topics().isEmpty()
+                                    ? point.outline().timeMs()
+                                    : point.outline().endMs()),
                     Set.of()));
             untilSuccess("the point " + point.outline().timeMs() + " is restored", restore, restore);
             for (SavedTopic topic : whole) {

@@ -1,0 +1,28 @@
+package io.ottla.broker.backup.format;
+
+import io.ottla.storage.json.JsonFields;
+import io.ottla.storage.json.JsonObject;
+import java.util.List;
+
+/**
+ * How far a point's records reach beyond its time. A run copies later records where compaction, retention or a
+ * transaction forces it to.
+ *
+ * @param ms no record was written more than this after the point's time, except in {@code _schemas}
+ * @param topics those that got further records well after the run had noted their ends
+ */
+public record Overrun(long ms, List<String> topics) {
+    /** Also stands for that of a point which does not tell. */
+    public static final Overrun NONE = new Overrun(0, List.of());
+
+    /** Even a quick run needs this time to note the logs' ends. */
+    public static final long USUAL_MS = 1_000;
+
+    JsonObject toJson() {
+        return new JsonObject().put("ms", ms).putTexts("topics", topics);
+    }
+
+    static Overrun of(JsonFields json) {
+        return new Overrun(json.number("ms"), JsonLines.texts(json, "topics"));
+    }
+}

@@ -1,0 +1,54 @@
+package io.ottla.broker.backup.restore;
+
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.Overrun;
+import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Limits;
+import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.observe.status.Names;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.LastingException;
+import java.util.List;
+import java.util.Optional;
+
+/** The time that the user has given for a restore. A point's own time names that point, and any other limits the records. */
+record TimeLimit(Job job, long untilMs) {
+    /** A local time without its zone would often take the newest point, with the records that are to be left out. */
+    void checkIsPast(List<String> points) throws LastingException {
+        if (points.stream().anyMatch(key -> RunId.timeMsOf(key) == untilMs)) {
+            return;
+        }
+        long agoMs = job.clock().nowMs() - untilMs;
+        if (agoMs < -Limits.CLOCK_SKEW_MAX_MS) {
+            throw new LastingException(
+                    "--to-datetime is " + Shown.time(untilMs) + ", which lies " + Words.span(-agoMs)
+                            + " in the future. Give a local time its zone, as in 14:30+02:00. For the newest point, leave the option out");
+        }
+        job.say("--to-datetime is " + Shown.time(untilMs) + " in UTC, " + Words.span(Math.max(0, agoMs)) + " ago.");
+    }
+
+    /** Rules out a point whose run went on after the limit. */
+    Optional<String> flawOf(Outline point) {
+        return point.endMs() <= untilMs || point.timeMs() == untilMs
+                ? Optional.empty()
+                : Optional.of("may have records from after that time; --to-datetime " + Shown.time(point.endMs())
+                        + " takes it");
+    }
+
+    /** Leaves the choice to the user if the point that the limit names is known to have later records. */
+    void checkNamed(Outline point, Wish wish) throws LastingException {
+        if (point.endMs() - untilMs <= Overrun.USUAL_MS) {
+            return;
+        }
+        List<String> late =
+                point.overrun().topics().stream().filter(wish::needs).toList();
+        String end = Shown.time(point.endMs());
+        if (!late.isEmpty()) {
+            throw new LastingException("the point " + Shown.time(untilMs) + " also has records of " + Names.shown(late)
+                    + " that were written during its run. Take it with them by --to-datetime " + end
+                    + ", or the point before it by --to-datetime " + Shown.time(untilMs - 1));
+        }
+        job.say("The point may have records that were written up to " + end + ", during its run.");
+    }
+}
