@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.Backoff;
 import io.ottla.storage.log.GapSource;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A partition that is copied from its leader, with the leader's last answer about it. Owned by a shard. */
 final class CopiedPartition {
@@ -13,6 +14,9 @@ final class CopiedPartition {
 
     /** A stale log may wait long for its turn, and each try fetches records in vain. A new leader is asked at once. */
     private static final long STALE_PAUSE_MS = 300_000;
+
+    /** A leader lets commits wait this long for a follower that is about to join the in-sync replicas. */
+    private static final long JOINING_MS = 5_000;
 
     private final Partition partition;
     private final GapPermit permit = new GapPermit();
@@ -26,6 +30,14 @@ final class CopiedPartition {
     private long leaderHighWatermark;
     private long leaderLogStart;
     private int copiedBytes;
+    private int fetchBytesMax = Integer.MAX_VALUE;
+    private int askedBytesMax;
+
+    /** From the last answer with records; 0 before the first. */
+    private float bytesPerOffset;
+
+    /** Until this steady time, the replica counts as about to join the in-sync replicas. */
+    private long joiningUntilMs = Long.MIN_VALUE;
     /** The reason why the rest of the last answer could not be appended. */
     private Optional<Fault> fault = Optional.empty();
 
@@ -59,8 +71,42 @@ final class CopiedPartition {
     /** Returns the log's position for the next request. */
     FetchPosition ask() {
         awaitsNewCopy = false;
+        askedBytesMax = fetchBytesMax;
         asked = FetchPosition.of(partition);
         return asked;
+    }
+
+    int fetchBytesMax() {
+        return fetchBytesMax;
+    }
+
+    /** Limits the size of the next fetches, unless {@link GapGate} searches their records for open transactions. */
+    void limitFetches(int bytes) {
+        boolean needsAll = partition.settings().log().cleanup().compacts()
+                && !partition.log().producers().inTransaction().isEmpty();
+        fetchBytesMax = needsAll ? Integer.MAX_VALUE : bytes;
+    }
+
+    /** True if the next request would ask for something else than the last. */
+    boolean hasNews() {
+        return askedBytesMax != fetchBytesMax || !isWhereItAsked();
+    }
+
+    /** Forgets the last request, so that no answer fits until the next one. */
+    void changeLane() {
+        asked = null;
+        fetchBytesMax = Integer.MAX_VALUE;
+    }
+
+    /** True if the replica is out of sync, and has not reached the leader's high watermark of late. */
+    boolean catchesUp(long steadyMs) {
+        return !partition.leadership().inSync() && steadyMs >= joiningUntilMs;
+    }
+
+    /** Estimates the size of the committed records that this log lacks. Empty until it has copied some. */
+    OptionalLong lagBytes() {
+        long offsets = leaderHighWatermark - partition.log().logEndOffset();
+        return bytesPerOffset > 0 ? OptionalLong.of((long) ((double) bytesPerOffset * offsets)) : OptionalLong.empty();
     }
 
     /**
@@ -89,7 +135,12 @@ final class CopiedPartition {
      *
      * @return the reason why some batches are not in the log; empty if all are in it
      */
-    Optional<Fault> settle(DirtyCheckpoints checkpoints) {
+    Optional<Fault> settle(DirtyCheckpoints checkpoints, long steadyMs) {
+        if (!isBehind()) {
+            joiningUntilMs = steadyMs + JOINING_MS;
+        } else if (fault.isEmpty() && expectedEnd > asked.offset()) {
+            bytesPerOffset = (float) copiedBytes / (expectedEnd - asked.offset());
+        }
         long before = partition.highWatermark();
         partition.followedTo(leaderHighWatermark);
         if (before < leaderHighWatermark && partition.highWatermark() == leaderHighWatermark) {

@@ -1,8 +1,14 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.dispatch.quota.TokenBucket;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.TopicPartition;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -12,6 +18,8 @@ import java.util.function.Supplier;
  * replicas.
  *
  * <p>Copied bytes are a debt that shrinks at the permitted rate. Throttled replicas pause while there is a debt.
+ *
+ * <p>It also limits how many replicas catch up at a time, by a {@link CatchUpQueue} for each leader.
  */
 public final class CopyThrottle {
     private static final String REPLICAS_KEY = "follower.replication.throttled.replicas";
@@ -21,6 +29,10 @@ public final class CopyThrottle {
 
     private final Supplier<ClusterView> views;
     private final AtomicReference<TokenBucket> bucket = new AtomicReference<>(TokenBucket.FULL);
+
+    private final Map<Source, CatchUpQueue> queues = new ConcurrentHashMap<>();
+
+    private record Source(int leader, boolean isThrottled) {}
 
     /** @param views returns the newest view of the cluster, which has the limits */
     public CopyThrottle(Supplier<ClusterView> views) {
@@ -35,14 +47,34 @@ public final class CopyThrottle {
      */
     long pauseMs(TopicPartition replica, int bytes, long nowMs) {
         ClusterView view = views.get();
-        String throttled = view.image().configs().ofTopic(replica.topic()).get(REPLICAS_KEY);
-        if (throttled == null || !names(throttled, replica.partition() + ":" + view.nodeId())) {
+        if (!isThrottled(replica, view)) {
             return 0;
         }
         double bytesPerSecond = Math.max(1, view.copyBytesPerSecond());
         TokenBucket after = bucket.updateAndGet(
                 last -> last.refilled(bytesPerSecond, 0, nowMs).minus(bytes));
         return Math.min(PAUSE_MAX_MS, after.debtMs(bytesPerSecond));
+    }
+
+    /** Replicas that either side throttles have their own queue, so that they take no places from the others. */
+    CatchUpQueue queueOf(Partition partition) {
+        int leader = partition.leadership().leaderId();
+        Set<String> byLeader = partition.settings().throttledLeaders();
+        boolean isThrottled = isThrottled(partition.name(), views.get())
+                || byLeader.contains("*")
+                || byLeader.contains(partition.name().partition() + ":" + leader);
+        return queues.computeIfAbsent(new Source(leader, isThrottled), any -> new CatchUpQueue());
+    }
+
+    CatchUpQueue.Claim claimOf(TopicPartition name, long lagBytes) {
+        PartitionRegistration state = views.get().image().topics().partition(name.topic(), name.partition());
+        int copies = state == null ? Integer.MAX_VALUE : state.isr().size();
+        return new CatchUpQueue.Claim(InternalTopics.contains(name.topic()), copies, lagBytes, name);
+    }
+
+    private static boolean isThrottled(TopicPartition replica, ClusterView view) {
+        String throttled = view.image().configs().ofTopic(replica.topic()).get(REPLICAS_KEY);
+        return throttled != null && names(throttled, replica.partition() + ":" + view.nodeId());
     }
 
     private static boolean names(String throttled, String replica) {

@@ -42,6 +42,11 @@ final class LeaderConnections implements Leaders {
     }
 
     @Override
+    public Leaders forCatchUp() {
+        return new LeaderConnections(answers, lanes.forCatchUp(), settings);
+    }
+
+    @Override
     public void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then) {
         seatAt(leader).fetch(request, outcome -> answers.tell(turn -> then.accept(outcome, turn)));
     }

@@ -7,11 +7,9 @@ import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.GapSource;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,12 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies partitions from one other broker, which leads them. Owned by a shard, and copies only this shard's partitions.
+ * Copies partitions from their leader, over one kind of lane. Owned by a shard, and copies only this shard's partitions.
  * Has one request in flight at a time ({@link RequestCycle}), and takes the steps that {@link AnswerTable} chooses.
  */
 final class LeaderFetcher {
@@ -35,7 +32,6 @@ final class LeaderFetcher {
     private static final int SLOW_DISK_PAUSE_MS = 100;
     private static final int WRITE_PAUSE_MS = 10;
 
-    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
     private static final Optional<Fault> LOG_FAILED = Optional.of(Fault.Plain.LOG_FAILED);
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
 
@@ -45,12 +41,16 @@ final class LeaderFetcher {
     private final FollowSettings settings;
     private final LogRepair repair;
     private final LeaderSession session;
-    private final CopyThrottle throttle;
+    private final LeaderCopy owner;
+    private final AnswerAppends appends;
     private final RequestCycle request = new RequestCycle();
 
     private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
     /** The partitions without errors in the last answer, until their records are written. */
     private final List<CopiedPartition> answered = new ArrayList<>();
+
+    /** The partitions that were removed while the request was open, with the leader epoch that it may name. */
+    private final Map<ReplicaId, Integer> removed = new HashMap<>();
 
     /** The tasks that wait for the end of the open request. */
     private final Queue<Runnable> afterAnswer = new ArrayDeque<>();
@@ -69,25 +69,38 @@ final class LeaderFetcher {
             Leaders leaders,
             FollowSettings settings,
             LogRepair repair,
-            CopyThrottle throttle) {
+            LeaderCopy owner) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
         this.repair = repair;
         this.session = new LeaderSession(settings);
-        this.throttle = throttle;
+        this.owner = owner;
+        this.appends = new AnswerAppends(table, repair.gaps(), request, this::isCurrent);
     }
 
-    /** Begins to copy a partition, or to copy it in a new leader epoch. */
-    void add(Partition partition, ShardTurn turn) {
+    void add(CopiedPartition one, ShardTurn turn) {
         if (copied.isEmpty() && !request.isInFlight()) {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             session.restart();
         }
-        CopiedPartition fresh = new CopiedPartition(partition);
-        copied.put(partition.id(), fresh);
-        begin(fresh, turn);
+        copied.put(one.partition().id(), one);
+        begin(one, turn);
+    }
+
+    /** Passes on a partition between two of its fetches. */
+    void handOver(CopiedPartition one, LeaderFetcher next, ShardTurn turn) {
+        copied.remove(one.partition().id());
+        one.changeLane();
+        next.add(one, turn);
+    }
+
+    /** Goes on with a partition that was left out of the requests, unless it was removed meanwhile. */
+    void resume(CopiedPartition one, ShardTurn turn) {
+        if (isCurrent(one)) {
+            begin(one, turn);
+        }
     }
 
     /**
@@ -106,11 +119,7 @@ final class LeaderFetcher {
             int pauseMs = awaitsCut || lacksRoom
                     ? SLOW_DISK_PAUSE_MS
                     : table.writes().isSlow(one.partition()) ? WRITE_PAUSE_MS : 1;
-            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
-                if (isCurrent(one)) {
-                    begin(one, turn);
-                }
-            });
+            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> resume(one, turn));
             return;
         }
         Optional<GapSource> doubted = one.doubtedSource();
@@ -118,13 +127,26 @@ final class LeaderFetcher {
             repair.checkGaps(one, doubted.get(), fault -> repaired(one, fault, turn));
             return;
         }
-        session.include(one);
+        offer(one, turn);
         turn.atEndOfBurst(this::goOn);
     }
 
-    void remove(Partition partition) {
-        ReplicaId replica = partition.id();
-        copied.remove(replica);
+    private void offer(CopiedPartition one, ShardTurn turn) {
+        if (owner.admits(this, one, turn)) {
+            session.include(one);
+        } else {
+            session.exclude(one.partition().id());
+        }
+    }
+
+    void remove(ReplicaId replica) {
+        CopiedPartition one = copied.remove(replica);
+        if (one == null) {
+            return;
+        }
+        if (request.isInFlight() && one.asked() != null) {
+            removed.put(replica, one.askedEpoch());
+        }
         session.exclude(replica);
         if (request.state() == RequestCycle.State.OPEN) {
             // The lane repeats the partition's position in each of its requests, until this fetch has ended.
@@ -133,9 +155,16 @@ final class LeaderFetcher {
         }
     }
 
-    /** Runs {@code task} when the request that is open now has ended. */
-    void afterOpenRequest(Runnable task) {
-        if (request.isInFlight()) {
+    /** True if the open request may tell the leader an earlier position of a removed partition, in its present epoch. */
+    boolean stillNames(Partition partition) {
+        return !removed.isEmpty()
+                && removed.getOrDefault(partition.id(), -1)
+                        == partition.leadership().epoch();
+    }
+
+    /** Runs {@code task} as soon as no open request names a removed partition. */
+    void afterLastFetch(ReplicaId replica, Runnable task) {
+        if (removed.containsKey(replica)) {
             afterAnswer.add(task);
         } else {
             task.run();
@@ -151,6 +180,9 @@ final class LeaderFetcher {
      * the last answer. So these records are first written, and flushed if {@code flush.messages} asks for it.
      */
     private void goOn(ShardTurn turn) {
+        if (appends.hasRest()) {
+            return;
+        }
         answered.removeIf(this::noteIfOver);
         boolean awaitsFlush = false;
         for (CopiedPartition one : answered) {
@@ -251,7 +283,11 @@ final class LeaderFetcher {
         }
         long startOffset = one.partition().log().logStartOffset();
         Optional<Fault> fault = table.failures()
-                .guarded(one.partition(), turn, () -> one.settle(table.dirtyCheckpoints()), () -> LOG_FAILED);
+                .guarded(
+                        one.partition(),
+                        turn,
+                        () -> one.settle(table.dirtyCheckpoints(), turn.steadyMs()),
+                        () -> LOG_FAILED);
         if (one.partition().log().logStartOffset() > startOffset) {
             deleteBeforeStart(one, turn);
         }
@@ -267,7 +303,7 @@ final class LeaderFetcher {
             begin(one, turn);
         } else {
             one.succeeded();
-            askAgain(one, one.copiedBytes(), turn.nowMs(), turn);
+            askAgain(one, one.copiedBytes(), turn);
         }
     }
 
@@ -282,16 +318,16 @@ final class LeaderFetcher {
     }
 
     /** Names a partition in the next request, or after a pause if it is behind and throttled. */
-    private void askAgain(CopiedPartition one, int copiedBytes, long nowMs, ShardTurn turn) {
-        long pauseMs = one.isBehind() ? throttle.pauseMs(one.partition().name(), copiedBytes, nowMs) : 0;
+    private void askAgain(CopiedPartition one, int copiedBytes, ShardTurn turn) {
+        long pauseMs = owner.pauseMs(one, copiedBytes, turn);
         if (pauseMs == 0) {
-            session.include(one);
+            offer(one, turn);
             return;
         }
         session.exclude(one.partition().id());
-        turn.timers().at(nowMs + pauseMs, thenMs -> {
+        turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
             if (isCurrent(one)) {
-                askAgain(one, 0, thenMs, turn);
+                askAgain(one, 0, turn);
                 turn.atEndOfBurst(this::goOn);
             }
         });
@@ -299,6 +335,8 @@ final class LeaderFetcher {
 
     private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
         request.ended();
+        removed.clear();
+        appends.beginAnswer(owner.copiesHistory(this));
         answeredMs = turn.steadyMs();
         try {
             take(outcome, turn);
@@ -308,10 +346,10 @@ final class LeaderFetcher {
             pause(settings.backoffMs(), turn);
             LOG.error("Could not process an answer of broker {}, and asks again", leader, unforeseen);
         }
+        appends.finish(turn, this::goOn);
         while (!afterAnswer.isEmpty()) {
             afterAnswer.remove().run();
         }
-        turn.atEndOfBurst(this::goOn);
     }
 
     private void take(Outcome<FetchResponse> outcome, ShardTurn turn) {
@@ -362,7 +400,10 @@ final class LeaderFetcher {
         }
         Step step = AnswerTable.stepFor(data, one.asked(), one.partition().log().highWatermark(), repair.maySkip(one));
         switch (step) {
-            case Step.Append append -> append(one, data, turn);
+            case Step.Append append -> {
+                appends.append(one, data, turn);
+                answered.add(one);
+            }
             case Step.Wait wait -> retryLater(one, wait.fault(), turn);
             case Step.Repair change -> {
                 session.exclude(one.partition().id());
@@ -371,44 +412,12 @@ final class LeaderFetcher {
         }
     }
 
-    private void append(CopiedPartition one, PartitionData data, ShardTurn turn) {
-        Partition partition = one.partition();
-        ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
-        int copiedBytes = records.remaining();
-        if (copiedBytes > 0) {
-            request.gotRecords();
-        }
-
-        LogCopier.Staged batches = table.failures()
-                .guarded(
-                        partition,
-                        turn,
-                        () -> stage(one, data, records, turn),
-                        () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
-        one.staged(batches, data.highWatermark(), data.logStartOffset());
-        one.copied(copiedBytes);
-        if (isCurrent(one)) {
-            partition
-                    .probe()
-                    .copied(partition.name(), copiedBytes, Math.max(0, data.highWatermark() - batches.endOffset()));
-            table.touch(partition, turn);
-            answered.add(one);
-        } else {
-            request.keepRecords();
-        }
-    }
-
-    private LogCopier.Staged stage(CopiedPartition one, PartitionData data, ByteBuffer records, ShardTurn turn) {
-        BooleanSupplier mayPassGap = repair.gaps().answered(one, data, records, request.sentMs(), turn);
-        return LogCopier.stage(one.partition(), records, one.askedEpoch(), mayPassGap, turn.nowMs());
-    }
-
     private void repaired(CopiedPartition one, Optional<Fault> fault, ShardTurn turn) {
         if (!isCurrent(one)) {
             return;
         }
         if (fault.isEmpty()) {
-            session.include(one);
+            offer(one, turn);
             turn.atEndOfBurst(this::goOn);
         } else {
             retryLater(one, fault.get(), turn);
@@ -424,12 +433,9 @@ final class LeaderFetcher {
                 && !one.partition().leadership().inSync()) {
             table.failures().copyStalled(one.partition());
         }
+        owner.failed(one);
         leaders.lookAgain(leader);
         session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
-            if (isCurrent(one)) {
-                begin(one, turn);
-            }
-        });
+        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> resume(one, turn));
     }
 }

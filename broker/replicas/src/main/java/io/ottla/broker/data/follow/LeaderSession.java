@@ -59,7 +59,7 @@ final class LeaderSession {
     /** Adds a partition, or notes that its position may have changed. A new high watermark alone does not change it. */
     void include(CopiedPartition copied) {
         ReplicaId replica = copied.partition().id();
-        if (wanted.put(replica, copied) != copied || !copied.isWhereItAsked()) {
+        if (wanted.put(replica, copied) != copied || copied.hasNews()) {
             changed.add(replica);
         }
     }
@@ -106,7 +106,7 @@ final class LeaderSession {
                 .fetchOffset(position.offset())
                 .lastFetchedEpoch(position.lastEpoch())
                 .logStartOffset(position.logStartOffset())
-                .partitionMaxBytes(settings.partitionMaxBytes());
+                .partitionMaxBytes(Math.min(settings.partitionMaxBytes(), copied.fetchBytesMax()));
         return settings.servesConsumers() ? asked.highWatermark(copied.leaderHighWatermark()) : asked;
     }
 

@@ -14,6 +14,9 @@ interface Leaders {
         void accept(Outcome<R> outcome, ShardTurn turn);
     }
 
+    /** Returns the way to the same leaders for replicas that catch up. Its requests hold up none of these. */
+    Leaders forCatchUp();
+
     void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then);
 
     /**

@@ -22,28 +22,36 @@ final class LogCopier {
      *
      * @param endOffset the log's end offset once the staged batches are written
      * @param fault why the next batch could not be staged; empty if none was refused
+     * @param restBytes the size of the last records, for which the turn had no budget left
      */
-    record Staged(long endOffset, Optional<Fault> fault) {
+    record Staged(long endOffset, Optional<Fault> fault, int restBytes) {
         static Staged until(long endOffset, Fault fault) {
-            return new Staged(endOffset, Optional.of(fault));
+            return new Staged(endOffset, Optional.of(fault), 0);
         }
     }
 
     /**
      * Stages the batches that a leader sent: checks them, and leaves writing them to {@link PartitionLog#write}.
      *
-     * <p>Batches of an epoch after {@code leaderEpoch} are refused. Either they are damaged, or a newer leader has appended them, with whose log this log was not compared yet.
+     * <p>Batches of an epoch after that of the request are refused. Either they are damaged, or a newer leader has appended them, with whose log this log was not compared yet.
      *
-     * @param leaderEpoch the leader epoch in the fetch request
+     * @param endOffset the log's end, with the earlier batches of the same answer
      * @param mayPassGap asked at each batch before which, or in which, offsets have no records
      */
     static Staged stage(
-            Partition partition, ByteBuffer records, int leaderEpoch, BooleanSupplier mayPassGap, long nowMs) {
+            CopiedPartition one,
+            long endOffset,
+            ByteBuffer records,
+            BooleanSupplier mayPassGap,
+            TurnBudget budget,
+            long nowMs) {
+        Partition partition = one.partition();
+        int leaderEpoch = one.askedEpoch();
         PartitionLog log = partition.log();
-        long end = log.logEndOffset();
+        long end = endOffset;
         BatchCursor batches = new BatchCursor(records);
         try {
-            while (batches.advance()) {
+            while (!budget.isSpent() && batches.advance()) {
                 RecordBatch batch = LegacyBatch.upgraded(batches.batch());
                 Optional<String> flaw =
                         flawOf(batch, leaderEpoch).or(() -> disorderOf(batch, log, records, batches.remaining()));
@@ -65,17 +73,19 @@ final class LogCopier {
                         log.truncateFullyAndStartAt(batch.baseOffset(), nowMs);
                     }
                     long next = batch.nextOffset();
+                    int segments = log.segmentCount();
                     if (log.stage(batch.bytes(), AppendOrigin.REPLICATION, leaderEpoch, nowMs)
                             instanceof StageResult.Rejected rejected) {
                         return Staged.until(end, new Fault.BadBatch(rejected.message()));
                     }
                     end = next;
+                    budget.spendBatch(batch.sizeInBytes(), log.segmentCount() > segments);
                 }
             }
         } catch (MalformedMessage malformed) {
             return Staged.until(end, new Fault.BadBatch(malformed.getMessage()));
         }
-        return new Staged(end, Optional.empty());
+        return new Staged(end, Optional.empty(), budget.isSpent() ? batches.remaining() : 0);
     }
 
     private static Optional<String> flawOf(RecordBatch batch, int leaderEpoch) {

@@ -30,7 +30,7 @@ public final class ShardFollower implements PartitionWatcher {
     private final Optional<RemoteRecords> remote;
 
     private final GapGate gaps = new GapGate();
-    private final Map<Integer, LeaderFetcher> fetchers = new HashMap<>();
+    private final Map<Integer, LeaderCopy> copies = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
     private final Set<TopicPartition> held = new HashSet<>();
 
@@ -73,7 +73,7 @@ public final class ShardFollower implements PartitionWatcher {
         stopCopying(partition.name());
         if (!partition.leadership().leads() && now.leader() >= 0 && !held.contains(partition.name())) {
             followed.put(partition.name(), now);
-            fetchers.computeIfAbsent(now.leader(), this::newFetcher).add(partition, turn);
+            copies.computeIfAbsent(now.leader(), this::newCopy).add(partition, turn);
         }
         if (partition.leadership().leads()
                 && partition.log().cuts().gaps().unfinishedSource().isPresent()) {
@@ -116,13 +116,13 @@ public final class ShardFollower implements PartitionWatcher {
         table.failures().guarded(partition, turn, partition.log().cuts()::giveUpCopy);
     }
 
-    private LeaderFetcher newFetcher(int leader) {
-        return new LeaderFetcher(
+    private LeaderCopy newCopy(int leader) {
+        return new LeaderCopy(
                 leader,
                 table,
                 leaders,
                 settings,
-                new LogRepair(leader, table.failures(), leaders, cuts, gaps, remote),
+                way -> new LogRepair(leader, table.failures(), way, cuts, gaps, remote),
                 throttle);
     }
 
@@ -135,7 +135,7 @@ public final class ShardFollower implements PartitionWatcher {
     private void stopCopying(TopicPartition name) {
         Followed before = followed.remove(name);
         if (before != null) {
-            fetchers.get(before.leader()).remove(before.partition());
+            copies.get(before.leader()).remove(before.partition());
         }
     }
 
@@ -147,11 +147,11 @@ public final class ShardFollower implements PartitionWatcher {
     public void hold(Partition partition, Runnable then) {
         held.add(partition.name());
         stopCopying(partition.name());
-        LeaderFetcher fetcher = fetchers.get(partition.leadership().leaderId());
-        if (fetcher == null) {
+        LeaderCopy copy = copies.get(partition.leadership().leaderId());
+        if (copy == null) {
             then.run();
         } else {
-            fetcher.afterOpenRequest(then);
+            copy.afterLastFetch(partition, then);
         }
     }
 

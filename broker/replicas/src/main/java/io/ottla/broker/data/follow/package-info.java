@@ -2,7 +2,10 @@
  * Copies partitions from their leaders on other brokers.
  *
  * <pre>
- *   PartitionTable ──changed partitions──► ShardFollower ──► LeaderFetcher, one for each leader
+ *   PartitionTable ──changed partitions──► ShardFollower ──► LeaderCopy, one for each leader
+ *                                                               │ in sync, or catching up (Backlogs)
+ *                                                               ▼
+ *                                                            LeaderFetcher, one for each of the two
  *                                                               │ FetchRequest: where each log ends (LeaderSession)
  *                                                               ▼
  *                                                            LeaderConnections ──► lane ──► leader

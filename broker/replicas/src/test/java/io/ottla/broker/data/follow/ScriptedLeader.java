@@ -9,6 +9,7 @@ import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
@@ -37,12 +38,15 @@ final class ScriptedLeader implements Leaders {
     /** The id of the fetch session that the leader offers; 0 for none. */
     int sessionId;
 
+    /** Gets the fetches of replicas that catch up. */
+    ScriptedLeader catchUp = this;
+
     long earliest;
     long latest;
 
     private final int id;
     private final Shard shard;
-    private Receiver<FetchResponse> waiting;
+    private final Deque<Receiver<FetchResponse>> waiting = new ArrayDeque<>();
 
     ScriptedLeader(int id, Shard shard) {
         this.id = id;
@@ -50,10 +54,15 @@ final class ScriptedLeader implements Leaders {
     }
 
     @Override
+    public Leaders forCatchUp() {
+        return catchUp;
+    }
+
+    @Override
     public void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then) {
         if (leader == id) {
             fetches.add(request);
-            waiting = then;
+            waiting.add(then);
         }
     }
 
@@ -80,9 +89,12 @@ final class ScriptedLeader implements Leaders {
 
     /** Answers the oldest request, for its only partition. */
     void answer(PartitionData data) {
-        FetchableTopicResponse topic = new FetchableTopicResponse()
-                .topicId(fetches.getFirst().topics().getFirst().topicId())
-                .partitions(Collections.singletonList(data));
+        answer(fetches.getFirst().topics().getFirst().topicId(), data);
+    }
+
+    /** Answers the oldest request, for the first partition of a topic. */
+    void answer(Uuid topicId, PartitionData data) {
+        var topic = new FetchableTopicResponse().topicId(topicId).partitions(Collections.singletonList(data));
         tell(new Outcome.Answered<>(new FetchResponse().sessionId(sessionId).responses(List.of(topic)), 17));
     }
 
@@ -97,13 +109,13 @@ final class ScriptedLeader implements Leaders {
 
     private void tell(Outcome<FetchResponse> outcome) {
         fetches.remove();
-        Receiver<FetchResponse> then = waiting;
+        Receiver<FetchResponse> then = waiting.remove();
         shard.send(turn -> then.accept(outcome, turn));
     }
 
     /** An answer with one batch for each value. The first batch begins at {@code offset}. */
     static PartitionData records(long offset, int epoch, String... values) {
-        ByteBuffer all = ByteBuffer.allocate(1 << 10);
+        ByteBuffer all = ByteBuffer.allocate(values.length << 10);
         for (String value : values) {
             int position = all.position();
             all.put(Records.batch(1_000, value).buffer().duplicate());

@@ -5,7 +5,9 @@ import io.ottla.broker.peer.PeerLoop;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -20,6 +22,9 @@ public final class Lanes implements AutoCloseable {
     private final Map<Key, Lane> lanes = new ConcurrentHashMap<>();
     /** The lanes with the same index share a loop. */
     private final Map<Integer, Connections> connections = new ConcurrentHashMap<>();
+
+    /** Null until it is asked for. */
+    private final AtomicReference<Lanes> catchUp = new AtomicReference<>();
 
     private volatile boolean isClosed;
 
@@ -37,6 +42,16 @@ public final class Lanes implements AutoCloseable {
         this.idle = idle;
         this.loops = loops;
         this.connect = connect;
+    }
+
+    /** The lanes for replicas that catch up. They avoid the first loop, which serves all clients of a quiet broker. */
+    public Lanes forCatchUp() {
+        Lanes apart = catchUp.updateAndGet(made ->
+                made != null ? made : new Lanes(limits.forCatchUp(), idle, index -> loops.apply(index + 1), connect));
+        if (isClosed) {
+            apart.close();
+        }
+        return apart;
     }
 
     /** Called once for a shard and a leader. */
@@ -63,6 +78,7 @@ public final class Lanes implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        Optional.ofNullable(catchUp.get()).ifPresent(Lanes::close);
         connections.values().forEach(each -> each.calls().peers().close());
     }
 

@@ -192,6 +192,8 @@ final class MergedSession {
                         .maxBytes(member.request.maxBytes());
             }
         }
+        // With the epoch 0, an id closes its session. An abandoned one would take a slot from the leader's consumers.
+        request.sessionId(id);
         if (!continues) {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             members.removeIf(member -> member.state == State.ABSENT);
@@ -201,7 +203,7 @@ final class MergedSession {
             members.forEach(this::changeAll);
         }
         addChanges(request);
-        return request.sessionId(id).sessionEpoch(epoch);
+        return request.sessionEpoch(epoch);
     }
 
     private void addChanges(FetchRequest request) {

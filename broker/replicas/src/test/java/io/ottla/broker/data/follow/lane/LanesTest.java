@@ -58,6 +58,16 @@ class LanesTest {
     }
 
     @Test
+    void aNewSessionClosesTheLastOne() {
+        shards.forEach(shard -> shard.isLate = true);
+        leader.answer(0);
+        shards.forEach(shard -> shard.seat.leave());
+        shards.getFirst().session = 0;
+        shards.getFirst().fetch();
+        assertThat(leader.closedSessionId).isEqualTo(leader.sessionId);
+    }
+
+    @Test
     void theFetchOfAnIdleShardEndsWhileOthersAreBusy() {
         loop.advance(WAIT_MS);
         leader.answer(10, 1);
@@ -149,6 +159,7 @@ class LanesTest {
     @Test
     void aFailureEndsAllFetchesAndTheSession() {
         leader.offsets.clear();
+
         leader.end(new Outcome.TimedOut<>());
         assertThat(shards).allMatch(shard -> shard.answers == 1);
 
@@ -243,6 +254,7 @@ class LanesTest {
         private int hurries;
         private int frees;
         private int waitMs;
+        private int closedSessionId;
         private List<FetchTopic> topics;
         private int sessionId = 7;
         private boolean failsOnce;
@@ -262,7 +274,8 @@ class LanesTest {
             waitMs = request.maxWaitMs();
             topics = request.topics();
             receiver = outcome -> then.accept((Outcome<R>) outcome);
-            if (request.sessionId() == 0) {
+            if (request.sessionEpoch() == 0) {
+                closedSessionId = request.sessionId();
                 offsets.clear();
             }
             request.topics()

@@ -1,0 +1,115 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Stages the records of a fetcher's last answer. Those beyond the {@link TurnBudget} follow in the next turns, so that the
+ * shard serves its other partitions in between. Owned by the shard.
+ */
+final class AnswerAppends {
+    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
+
+    private final PartitionTable table;
+    private final GapGate gaps;
+    private final RequestCycle request;
+    private final Predicate<CopiedPartition> isCurrent;
+    private final TurnBudget budget = new TurnBudget();
+    private final Deque<Piece> rest = new ArrayDeque<>();
+
+    /** Records that continue a log which ends at {@code endOffset}. */
+    private record Piece(CopiedPartition one, PartitionData data, ByteBuffer records, long endOffset) {}
+
+    AnswerAppends(PartitionTable table, GapGate gaps, RequestCycle request, Predicate<CopiedPartition> isCurrent) {
+        this.table = table;
+        this.gaps = gaps;
+        this.request = request;
+        this.isCurrent = isCurrent;
+    }
+
+    void beginAnswer(boolean isHistory) {
+        budget.renew(isHistory);
+    }
+
+    /** True while records of the answer wait for a later turn. */
+    boolean hasRest() {
+        return !rest.isEmpty();
+    }
+
+    void append(CopiedPartition one, PartitionData data, ShardTurn turn) {
+        ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
+        if (records.hasRemaining()) {
+            request.gotRecords();
+        }
+        one.copied(records.remaining());
+        append(new Piece(one, data, records, one.partition().log().logEndOffset()), turn);
+    }
+
+    /** Runs {@code then} at the end of the turn that stages the last records. */
+    void finish(ShardTurn turn, ShardTurn.EndOfBurst then) {
+        if (!hasRest()) {
+            turn.atEndOfBurst(then);
+            return;
+        }
+        // A message that is sent before the end of the burst would still belong to it.
+        turn.atEndOfBurst(end -> table.shard().sendEvenIfFull(next -> {
+            try {
+                appendMore(next);
+            } finally {
+                finish(next, then);
+            }
+        }));
+    }
+
+    private void appendMore(ShardTurn turn) {
+        budget.renew(true);
+        while (hasRest() && !budget.isSpent()) {
+            Piece piece = rest.remove();
+            // A failed write has taken the earlier records back.
+            if (isCurrent.test(piece.one()) && piece.one().partition().log().stagedEndOffset() == piece.endOffset()) {
+                append(piece, turn);
+            }
+        }
+    }
+
+    private void append(Piece piece, ShardTurn turn) {
+        CopiedPartition one = piece.one();
+        Partition partition = one.partition();
+        PartitionData data = piece.data();
+        LogCopier.Staged batches = table.failures()
+                .guarded(
+                        partition,
+                        turn,
+                        () -> stage(piece, turn),
+                        () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
+        one.staged(batches, data.highWatermark(), data.logStartOffset());
+        if (!isCurrent.test(one)) {
+            request.keepRecords();
+            return;
+        }
+        ByteBuffer records = piece.records();
+        int bytes = records.remaining() - batches.restBytes();
+        partition.probe().copied(partition.name(), bytes, Math.max(0, data.highWatermark() - batches.endOffset()));
+        table.touch(partition, turn);
+        if (bytes > 0) {
+            budget.spendWrite();
+        }
+        if (batches.restBytes() > 0) {
+            rest.add(new Piece(
+                    one, data, records.slice(records.position() + bytes, batches.restBytes()), batches.endOffset()));
+        }
+    }
+
+    private LogCopier.Staged stage(Piece piece, ShardTurn turn) {
+        BooleanSupplier mayPassGap = gaps.answered(piece.one(), piece.data(), piece.records(), request.sentMs(), turn);
+        return LogCopier.stage(piece.one(), piece.endOffset(), piece.records(), mayPassGap, budget, turn.nowMs());
+    }
+}

@@ -1,0 +1,101 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import java.util.function.Function;
+
+/**
+ * Divides a shard's partitions of one leader between two fetchers, so that no acknowledgement waits for history. Owned by
+ * the shard.
+ *
+ * <pre>
+ *   fresh    ──{@link CopiedPartition#catchesUp}─────────────► catch-up
+ *   catch-up ──in sync, or at the leader's high watermark────► fresh
+ * </pre>
+ *
+ * <p>A partition changes its fetcher only between two of its fetches, so the leader hears its positions in order. It
+ * keeps its {@link GapPermit}. It confirms the last records of its history on the fresh lane, since commits may wait for
+ * it from then on.
+ */
+final class LeaderCopy {
+    private final CopyThrottle throttle;
+    private final LeaderFetcher fresh;
+    private final LeaderFetcher catchUp;
+    private final Backlogs backlogs;
+
+    /** @param repairs takes the connections that a repair may use */
+    LeaderCopy(
+            int leader,
+            PartitionTable table,
+            Leaders leaders,
+            FollowSettings settings,
+            Function<Leaders, LogRepair> repairs,
+            CopyThrottle throttle) {
+        Leaders apart = leaders.forCatchUp();
+        this.throttle = throttle;
+        this.fresh = new LeaderFetcher(leader, table, leaders, settings, repairs.apply(leaders), this);
+        this.catchUp = new LeaderFetcher(leader, table, apart, settings, repairs.apply(apart), this);
+        this.backlogs = new Backlogs(table.shard(), catchUp, throttle, settings);
+    }
+
+    /** Begins to copy a partition, or to copy it in a new leader epoch. */
+    void add(Partition partition, ShardTurn turn) {
+        CopiedPartition one = new CopiedPartition(partition);
+        fetcherOf(one, turn).add(one, turn);
+    }
+
+    void remove(Partition partition) {
+        fresh.remove(partition.id());
+        catchUp.remove(partition.id());
+        backlogs.remove(partition.id());
+    }
+
+    /** Runs {@code task} when the requests that may still name a removed partition have ended. */
+    void afterLastFetch(Partition partition, Runnable task) {
+        fresh.afterLastFetch(partition.id(), () -> catchUp.afterLastFetch(partition.id(), task));
+    }
+
+    private LeaderFetcher fetcherOf(CopiedPartition one, ShardTurn turn) {
+        return one.catchesUp(turn.steadyMs()) ? catchUp : fresh;
+    }
+
+    /** Tells if the next request of {@code asker} may name a partition. If not, it is handed over, or resumed later. */
+    boolean admits(LeaderFetcher asker, CopiedPartition one, ShardTurn turn) {
+        LeaderFetcher other = asker == fresh ? catchUp : fresh;
+        if (fetcherOf(one, turn) == other) {
+            backlogs.remove(one.partition().id());
+            asker.handOver(one, other, turn);
+            return false;
+        }
+        if (other.stillNames(one.partition())) {
+            other.afterLastFetch(one.partition().id(), () -> asker.resume(one, turn));
+            return false;
+        }
+        return asker == fresh || backlogs.admits(one, turn);
+    }
+
+    void failed(CopiedPartition one) {
+        backlogs.failed(one.partition().id());
+    }
+
+    boolean copiesHistory(LeaderFetcher fetcher) {
+        return fetcher == catchUp;
+    }
+
+    /** Notes copied bytes, and returns the pause before the next fetch. After a pause, ask again with 0 bytes. */
+    long pauseMs(CopiedPartition one, int copiedBytes, ShardTurn turn) {
+        if (!one.isBehind()) {
+            return 0;
+        }
+        Partition partition = one.partition();
+        long pauseMs = throttle.pauseMs(partition.name(), copiedBytes, turn.nowMs());
+        if (one.catchesUp(turn.steadyMs())) {
+            pauseMs = Math.max(pauseMs, partition.log().share().spend(copiedBytes));
+        }
+        if (pauseMs > 0) {
+            backlogs.pausesUntil(partition.id(), turn.steadyMs() + pauseMs);
+        }
+        return pauseMs;
+    }
+}
