@@ -43,10 +43,15 @@ import java.util.List;
  * later records are in the next segment, which this read cannot reach. A read is also urgent if its answer lets a
  * follower raise the high watermark.
  *
- * <p>Remote records that are on their way count like records that are not written yet, so they hold up no other
- * partition. A fetch that has nothing else waits for them, at least for {@code remote.fetch.max.wait.ms}.
+ * <p>Records that are on their way from the disk or from tiered storage count like records that are not written yet, so
+ * they hold up no other partition. A fetch that has nothing else waits for them beyond its own time: for remote ones, at
+ * least for {@code remote.fetch.max.wait.ms}.
  */
 final class Fetch {
+    /** The default timeout of clients and followers. */
+    private static final long OVERTIME_MS = 30_000;
+
+    private final List<ColdLoads> loads;
     private final Partitions partitions;
     private final Gather.Home home;
     private final ClusterViews views;
@@ -71,6 +76,12 @@ final class Fetch {
     private int round;
 
     private boolean timeIsUp;
+
+    /** True once the client's wait is over. From then on, the fetch waits only for its first records from disk. */
+    private boolean isInOvertime;
+
+    /** True if the next read is the last, and must bring the cold records. */
+    private boolean needsColdRecords;
     /** True while {@link #read} runs. The home shard's partitions cannot change during this call. */
     private boolean reading;
 
@@ -82,16 +93,11 @@ final class Fetch {
         void failed(Throwable cause);
     }
 
-    Fetch(
-            Partitions partitions,
-            ClusterViews views,
-            Gather.Home home,
-            FetchContext context,
-            FetchTerms terms,
-            Reply reply) {
-        this.partitions = partitions;
+    Fetch(FetchSources sources, Gather.Home home, FetchContext context, FetchTerms terms, Reply reply) {
+        this.partitions = sources.partitions();
+        this.loads = sources.loads();
         this.home = home;
-        this.views = views;
+        this.views = sources.views();
         this.context = context;
         this.terms = terms;
         this.reply = reply;
@@ -146,6 +152,7 @@ final class Fetch {
      * shard when a follower has already sent its next request.
      */
     void endWait() {
+        isInOvertime = true;
         timeIsUp = true;
         if (!watches.isEmpty()) {
             fired(round, true);
@@ -162,7 +169,18 @@ final class Fetch {
         reading = false;
     }
 
+    /**
+     * True if the fetch has one partition, and no follower can add another. Trial reads and repairs rely on this: they take
+     * an answer without records for a lack of them.
+     */
+    private boolean awaitsDisk() {
+        return wanted.size() == 1
+                && !context.hasSleepers()
+                && (!terms.fromFollower() || context instanceof FetchContext.Sessionless);
+    }
+
     private void readWanted() {
+        boolean awaitsDisk = needsColdRecords || awaitsDisk();
         Gather.startAt(
                 home,
                 names,
@@ -171,6 +189,8 @@ final class Fetch {
                     PartitionTable table = partitions.tableOf(part.shard());
                     ShardFetch reader =
                             round == 0 ? ShardFetch.first(table, terms, turn) : ShardFetch.later(table, terms);
+                    var shared = new FetchPart.Round(
+                            reader, part, loads.get(part.shard().index()), awaitsDisk, turn);
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
                         FetchPartition asked = wanted.get(place);
@@ -179,7 +199,7 @@ final class Fetch {
                                 asked.fetchOffset(),
                                 reader.wantedBytes(asked),
                                 turn,
-                                new FetchPart(reader, asked, alarms.get(place), part, place));
+                                new FetchPart(shared, asked, names.get(place), alarms.get(place), place));
                     }
                 },
                 new Gather.Ending<>(this::evaluate, this::brokenDown, reply::failed));
@@ -192,12 +212,14 @@ final class Fetch {
     private void evaluate(List<FetchedRecords> fetched) {
         long bytes = 0;
         int partitionsFound = 0;
-        boolean urgent = timeIsUp;
+        boolean urgent = false;
+        boolean isAnyLoading = false;
         boolean isAnyPending = false;
         for (FetchedRecords partition : fetched) {
             bytes += partition.recordsSizeInBytes();
             partitionsFound += partition.recordsSizeInBytes() > 0 ? 1 : 0;
             urgent |= partition.exhausted();
+            isAnyLoading |= partition.throttling() == Throttling.LOADING;
             isAnyPending |= partition.throttling() == Throttling.REMOTE_PENDING;
             if (partition.isWithheld()) {
                 deadlineMs = Math.min(deadlineMs, home.turn().steadyMs() + LeaderThrottle.RETRY_MS);
@@ -208,12 +230,27 @@ final class Fetch {
             minBytes = Math.max(1, minBytes);
             deadlineMs = Math.max(deadlineMs, startMs + remote().fetchWaitMs());
         }
-        urgent |= home.turn().steadyMs() >= deadlineMs;
-        if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= minBytes) {
+        timeIsUp |= home.turn().steadyMs() >= deadlineMs;
+        if (isAnyLoading && bytes == 0) {
+            if ((timeIsUp || minBytes <= 0) && !isInOvertime) {
+                isInOvertime = true;
+                timeIsUp = false;
+                deadlineMs = home.turn().steadyMs() + OVERTIME_MS;
+            }
+            minBytes = isInOvertime ? 1 : minBytes;
+        } else {
+            urgent |= isInOvertime;
+        }
+        urgent |= timeIsUp;
+        if (urgent && isAnyLoading && bytes == 0 && !terms.fromFollower()) {
+            // Mirrors and backups take answers without any records for a gap at the log's end.
+            needsColdRecords = true;
+            fired(round, true);
+        } else if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= minBytes) {
             charge(FetchBudget.fit(fetched, terms.maxBytes()));
         } else {
             fetched.forEach(FetchedRecords::release);
-            watch(fetched, minBytes - bytes);
+            watch(fetched, minBytes - bytes, isAnyLoading);
         }
     }
 
@@ -221,14 +258,13 @@ final class Fetch {
         return partitions.tableOf(home.shard()).sources().remote();
     }
 
-    private void watch(List<FetchedRecords> fetched, long missingBytes) {
+    private void watch(List<FetchedRecords> fetched, long missingBytes, boolean isAnyLoading) {
         for (int place = 0; place < wanted.size(); place++) {
-            if (alarms.get(place) == null || !fetched.get(place).atEnd()) {
-                watchOf(partitions.ownerOf(names.get(place)))
-                        .add(
-                                names.get(place),
-                                wanted.get(place),
-                                fetched.get(place).recordsSizeInBytes());
+            FetchedRecords found = fetched.get(place);
+            // A watch would find cold records at once. They get their turn when a load has ended.
+            boolean isQueued = isAnyLoading && found.throttling() == Throttling.COLD;
+            if (!isQueued && (alarms.get(place) == null || !found.atEnd())) {
+                watchOf(partitions.ownerOf(names.get(place))).add(names.get(place), wanted.get(place), found);
             }
         }
         if (awaitsNewTopics()) {
@@ -262,7 +298,7 @@ final class Fetch {
             }
         }
         int current = round;
-        FetchWatch watch = new FetchWatch(partitions.tableOf(owner), terms, timeUp -> fired(current, timeUp));
+        FetchWatch watch = new FetchWatch(loads.get(owner.index()), terms, timeUp -> fired(current, timeUp));
         watches.add(watch);
         return watch;
     }

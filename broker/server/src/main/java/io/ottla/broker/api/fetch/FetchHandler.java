@@ -60,6 +60,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
 
     private final Partitions partitions;
     private final ClusterViews views;
+    private final FetchSources sources;
     private final int maxBytes;
     private final ClientQuotas quotas;
     private final LeaderThrottle throttle;
@@ -79,6 +80,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             List<FetchSessionCache> sessions) {
         this.partitions = partitions;
         this.views = views;
+        this.sources = FetchSources.of(partitions, views);
         this.quotas = quotas;
         this.throttle = new LeaderThrottle(views);
         this.maxBytes = maxBytes;
@@ -331,7 +333,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                     responder.fail(cause);
                 }
             };
-            fetch = new Fetch(partitions, views, home, placed, terms, reply);
+            fetch = new Fetch(sources, home, placed, terms, reply);
             fetch.start();
         }
 

@@ -6,19 +6,50 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 
-/**
- * Reads one partition of a fetch, on the partition's shard.
- *
- * @param alarm null if the partition cannot sleep in a session
- * @param place the partition's index in the whole fetch
- */
-record FetchPart(
-        ShardFetch shard, FetchPartition asked, PartitionAlarm alarm, Gather.Part<FetchedRecords> part, int place)
-        implements PartitionReader {
+/** Reads one partition of a fetch, on the partition's shard. Cold records are loaded while the fetch goes on. */
+final class FetchPart implements PartitionReader {
+    private final Round round;
+    private final ShardFetch shard;
+    private final FetchPartition asked;
+    private final TopicPartition name;
+    private final PartitionAlarm alarm;
+    private final int place;
+    private boolean isCold;
+    private boolean isLoading;
+
+    /**
+     * One read of a fetch on one shard.
+     *
+     * @param awaitsDisk true if nothing else could end the fetch before its cold records are read
+     */
+    record Round(
+            ShardFetch shard, Gather.Part<FetchedRecords> part, ColdLoads loads, boolean awaitsDisk, ShardTurn turn) {}
+
+    /**
+     * @param alarm null if the partition cannot sleep in a session
+     * @param place the partition's index in the whole fetch
+     */
+    FetchPart(Round round, FetchPartition asked, TopicPartition name, PartitionAlarm alarm, int place) {
+        this.round = round;
+        this.shard = round.shard();
+        this.asked = asked;
+        this.name = name;
+        this.alarm = alarm;
+        this.place = place;
+    }
+
     @Override
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+        if (isLoading) {
+            round.loads().ended(asked, name, turn);
+            return;
+        }
+        if (!isCold) {
+            round.loads().claim(asked);
+        }
         FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
         if (alarm != null && fetched.atEnd()) {
             alarm.set(partition, asked);
@@ -30,7 +61,7 @@ record FetchPart(
                 && partition.leadership().replicated()) {
             partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
         }
-        part.answer(place, fetched);
+        round.part().answer(place, fetched);
     }
 
     @Override
@@ -44,22 +75,45 @@ record FetchPart(
     }
 
     @Override
+    public boolean isUrgent(Partition partition) {
+        return shard.isFromInSyncFollower(partition);
+    }
+
+    @Override
     public boolean isForRepair() {
         return shard.isForRepair();
     }
 
     @Override
     public void failed(ErrorCode error) {
-        part.answer(place, FetchedRecords.failed(asked.target(), error));
+        if (isLoading) {
+            round.loads().ended(asked, name, round.turn());
+        } else {
+            round.part().answer(place, FetchedRecords.failed(asked.target(), error));
+        }
     }
 
     @Override
     public boolean waitsFor(int maxBytes) {
-        return shard.waitsFor(maxBytes);
+        isCold = true;
+        if (!shard.waitsFor(maxBytes)) {
+            return false;
+        }
+        ColdLoads loads = round.loads();
+        Partition partition = loads.table().online(name);
+        if (round.awaitsDisk() || partition == null || loads.mustAwait(asked)) {
+            return true;
+        }
+        FetchedRecords meanwhile = shard.passOver(partition, asked, Throttling.LOADING);
+        isLoading = meanwhile.throttling() == Throttling.LOADING && loads.begin(asked);
+        round.part().answer(place, meanwhile);
+        return isLoading;
     }
 
     @Override
     public void passOver(Partition partition) {
-        part.answer(place, shard.passOver(partition, asked));
+        if (!round.part().isAnswered(place)) {
+            round.part().answer(place, shard.passOver(partition, asked, Throttling.COLD));
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -17,10 +18,15 @@ import java.util.List;
  */
 final class FetchWatch implements ProgressWaits.Waiter {
     private final PartitionTable table;
+    private final ColdLoads loads;
     private final FetchTerms terms;
     private final Fired fired;
     private final List<TopicPartition> names = new ArrayList<>();
     private final List<FetchPartition> asked = new ArrayList<>();
+
+    /** The indexes of the partitions whose records are being read from disk; null if there are none. */
+    private BitSet loading;
+
     private long bytesBefore;
     private long bytesNeeded;
     private Shard home;
@@ -37,8 +43,9 @@ final class FetchWatch implements ProgressWaits.Waiter {
         void fired(boolean timeIsUp);
     }
 
-    FetchWatch(PartitionTable table, FetchTerms terms, Fired fired) {
-        this.table = table;
+    FetchWatch(ColdLoads loads, FetchTerms terms, Fired fired) {
+        this.table = loads.table();
+        this.loads = loads;
         this.terms = terms;
         this.fired = fired;
     }
@@ -47,10 +54,14 @@ final class FetchWatch implements ProgressWaits.Waiter {
         return table.shard();
     }
 
-    void add(TopicPartition name, FetchPartition partition, int bytesFound) {
+    void add(TopicPartition name, FetchPartition partition, FetchedRecords found) {
+        if (found.throttling() == Throttling.LOADING) {
+            loading = loading == null ? new BitSet() : loading;
+            loading.set(names.size());
+        }
         names.add(name);
         asked.add(partition);
-        bytesBefore += bytesFound;
+        bytesBefore += found.recordsSizeInBytes();
     }
 
     /** Lets a change of any partition of the shard end the wait. */
@@ -141,12 +152,22 @@ final class FetchWatch implements ProgressWaits.Waiter {
                 return true;
             }
             FetchPartition wanted = asked.get(i);
+            boolean isLoading = loading != null && loading.get(i);
+            if (isLoading && !loads.isRunning(wanted)) {
+                return true;
+            }
             FetchedRecords found = table.failures()
                     .guardedRead(
                             partition,
                             turn,
-                            () -> reader.read(
-                                    partition, wanted, wanted.fetchOffset(), reader.wantedBytes(wanted), turn.nowMs()),
+                            () -> isLoading
+                                    ? reader.passOver(partition, wanted, Throttling.LOADING)
+                                    : reader.read(
+                                            partition,
+                                            wanted,
+                                            wanted.fetchOffset(),
+                                            reader.wantedBytes(wanted),
+                                            turn.nowMs()),
                             error -> FetchedRecords.failed(wanted.target(), error));
             found.release();
             if (found.exhausted()) {

@@ -94,9 +94,9 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 && !partition.settings().acceptsLoss();
     }
 
-    /** Answers without the partition's records, because the response is full. The next fetch can read them. */
-    FetchedRecords passOver() {
-        return insteadOfRecords().orElseGet(() -> empty(Throttling.NONE));
+    /** Answers without the partition's records, because they are cold or the response is full. */
+    FetchedRecords passOver(Throttling reason) {
+        return insteadOfRecords().orElseGet(() -> empty(reason));
     }
 
     private FetchedRecords empty(Throttling throttling) {

@@ -4,6 +4,7 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.data.partition.ReplicatedPartitions;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.segment.FileBudget;
 import io.ottla.storage.segment.FileBudget.Claim;
@@ -67,7 +68,7 @@ final class ShardFetch {
     FetchedRecords read(Partition partition, FetchPartition asked, long startOffset, int maxBytes, long nowMs) {
         if (isFull()) {
             // A full response is sent at once. The next fetch begins with the partitions that were left out.
-            return passOver(partition, asked).asExhausted();
+            return passOver(partition, asked, Throttling.NONE).asExhausted();
         }
         boolean hasFile = budget.hasRecords() || terms.fromFollower() || files.grants(Claim.FIRST_FOR_CLIENT);
         int allowed = Math.min(maxBytes, budget.bytesLeft());
@@ -98,7 +99,7 @@ final class ShardFetch {
     }
 
     /**
-     * Tells if the fetch waits until a partition's records are read from the disk. Returns false when the records of
+     * Tells if a partition's records are read from the disk for this fetch. Returns false when the records of
      * earlier partitions already fill the response. The next fetch then reads the partition.
      */
     boolean waitsFor(int maxBytes) {
@@ -114,6 +115,10 @@ final class ShardFetch {
         return terms.isFromLeader(partition, asked);
     }
 
+    boolean isFromInSyncFollower(Partition partition) {
+        return terms.fromFollower() && ReplicatedPartitions.countsAsInSync(partition, terms.follower());
+    }
+
     boolean isForRepair() {
         return terms.isForRepair();
     }
@@ -127,7 +132,7 @@ final class ShardFetch {
         return terms.fromFollower() ? terms.follower().brokerId() : -1;
     }
 
-    FetchedRecords passOver(Partition partition, FetchPartition asked) {
-        return new ReadPartition(partition, asked, terms, news).passOver();
+    FetchedRecords passOver(Partition partition, FetchPartition asked, Throttling reason) {
+        return new ReadPartition(partition, asked, terms, news).passOver(reason);
     }
 }
