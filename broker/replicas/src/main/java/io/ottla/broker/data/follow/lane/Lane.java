@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ final class Lane {
     private final LeaderCalls calls;
     private final LaneCount.Meter meter;
     private final IdleWait idle;
+    private final BooleanSupplier expectsHandOver;
     private final MergedSession session = new MergedSession();
     /** The receivers of the open fetches, by shard. */
     private final Map<Integer, Consumer<Outcome<FetchResponse>>> receivers = new LinkedHashMap<>();
@@ -50,7 +52,15 @@ final class Lane {
 
     private boolean hasTimer;
 
-    Lane(int leader, PeerLoop loop, LeaderCalls calls, LaneCount count, IdleWait idle) {
+    /** @param expectsHandOver true while replicas catch up with this leader on other lanes */
+    Lane(
+            int leader,
+            PeerLoop loop,
+            LeaderCalls calls,
+            LaneCount count,
+            IdleWait idle,
+            BooleanSupplier expectsHandOver) {
+        this.expectsHandOver = expectsHandOver;
         this.idle = idle;
         this.leader = leader;
         this.loop = loop;
@@ -151,8 +161,9 @@ final class Lane {
             newsMs = nowMs;
         }
         request.maxWaitMs(idle.waitMs(leader, request, nowMs - newsMs));
-        if (session.lacksShard() && !idle.canBeHurried().test(leader)) {
-            // The late shard can confirm its records only after this wait.
+        if ((session.lacksShard() || expectsHandOver.getAsBoolean())
+                && !idle.canBeHurried().test(leader)) {
+            // A late shard, or a replica that has caught up, can confirm its records only after this wait.
             request.maxWaitMs(Math.min(request.maxWaitMs(), PATIENCE_MS));
         }
         calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome)));

@@ -20,6 +20,9 @@ public final class Lanes implements AutoCloseable {
     private final Function<PeerLoop, LeaderCalls> connect;
     private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
     private final Map<Key, Lane> lanes = new ConcurrentHashMap<>();
+    /** The number of shards that fetch from a leader, if any do. */
+    private final Map<Integer, Integer> sessions = new ConcurrentHashMap<>();
+
     /** The lanes with the same index share a loop. */
     private final Map<Integer, Connections> connections = new ConcurrentHashMap<>();
 
@@ -64,6 +67,11 @@ public final class Lanes implements AutoCloseable {
         return counts.values().stream().mapToInt(LaneCount::get).max().orElse(0);
     }
 
+    private boolean catchesUpWith(int leader) {
+        Lanes apart = catchUp.get();
+        return apart != null && apart.sessions.containsKey(leader);
+    }
+
     private Connections connectionsOf(int index) {
         Connections found = connections.computeIfAbsent(index, any -> {
             PeerLoop loop = loops.apply(index);
@@ -90,6 +98,7 @@ public final class Lanes implements AutoCloseable {
         private int index;
         private Lane lane;
         private boolean freesRecords;
+        private boolean hasSession;
 
         private Seat(int shard, int leader) {
             this.shard = shard;
@@ -102,7 +111,8 @@ public final class Lanes implements AutoCloseable {
             Connections own = connectionsOf(next);
             index = next;
             lane = lanes.computeIfAbsent(
-                    new Key(leader, next), any -> new Lane(leader, own.loop(), own.calls(), count, idle));
+                    new Key(leader, next),
+                    any -> new Lane(leader, own.loop(), own.calls(), count, idle, () -> catchesUpWith(leader)));
         }
 
         /** @param then runs on any thread */
@@ -111,6 +121,10 @@ public final class Lanes implements AutoCloseable {
             if (due != index) {
                 leave();
                 take(due);
+            }
+            if (!hasSession) {
+                hasSession = true;
+                sessions.merge(leader, 1, Integer::sum);
             }
             lane.fetch(shard, request, freesRecords, then);
             freesRecords = false;
@@ -127,6 +141,10 @@ public final class Lanes implements AutoCloseable {
 
         /** Ends the shard's session. No fetch may be open. */
         public void leave() {
+            if (hasSession) {
+                hasSession = false;
+                sessions.computeIfPresent(leader, (id, shards) -> shards > 1 ? shards - 1 : null);
+            }
             lane.leave(shard);
         }
 

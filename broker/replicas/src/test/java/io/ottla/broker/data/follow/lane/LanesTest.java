@@ -58,6 +58,19 @@ class LanesTest {
     }
 
     @Test
+    void kafkaWaitsOnlyBrieflyWhileReplicasCatchUp() {
+        loop.leadersCanBeHurried = false;
+        Lanes.Seat seat = lanes.forCatchUp().newSeat(0, 2);
+        seat.fetch(new FetchRequest(), outcome -> seat.leave());
+        leader.answer(0);
+        assertThat(leader.waitMs).isEqualTo(Lane.PATIENCE_MS);
+
+        connections.getLast().answer(0);
+        leader.answer(0);
+        assertThat(leader.waitMs).isEqualTo(WAIT_MS);
+    }
+
+    @Test
     void aNewSessionClosesTheLastOne() {
         shards.forEach(shard -> shard.isLate = true);
         leader.answer(0);
