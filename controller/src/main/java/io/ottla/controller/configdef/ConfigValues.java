@@ -3,6 +3,7 @@ package io.ottla.controller.configdef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The typed, valid values of a configuration by key. Asking for an unknown key or the wrong type throws an exception.
@@ -45,6 +46,13 @@ public record ConfigValues(Map<String, Object> values) {
      */
     public Optional<String> optionalText(String name) {
         return Optional.ofNullable(text(name)).filter(text -> !text.isBlank());
+    }
+
+    /** All values that are not null, as texts. */
+    public Map<String, String> texts() {
+        Map<String, String> texts = new TreeMap<>();
+        values.forEach((key, value) -> texts.compute(key, (any, none) -> ConfigType.format(value)));
+        return texts;
     }
 
     public List<String> list(String name) {

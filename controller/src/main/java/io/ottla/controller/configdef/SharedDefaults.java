@@ -37,7 +37,8 @@ public record SharedDefaults(Map<String, String> replaced, List<Difference> diff
      * @param other the most common value of the other brokers
      * @param holders the brokers that have that value
      */
-    public record Difference(String brokerKey, String own, boolean isDynamic, String other, List<Integer> holders) {
+    public record Difference(
+            String topicKey, String brokerKey, String own, boolean isDynamic, String other, List<Integer> holders) {
         /** Begins with the key. */
         public String text() {
             String ids = holders.stream().map(String::valueOf).collect(Collectors.joining(", "));
@@ -88,6 +89,16 @@ public record SharedDefaults(Map<String, String> replaced, List<Difference> diff
         Map<String, String> both = new HashMap<>(replaced);
         both.putAll(ofTopic);
         return both;
+    }
+
+    /** Returns the defaults of most brokers, by topic key. Without a majority, those that this broker uses. */
+    public Map<String, String> ofMost(BrokerConfigs own, ClusterImage image) {
+        int brokers = image.nodes().allBrokers().size() - retired(image).size();
+        Map<String, String> shared = own.topicValues(replaced).texts();
+        differences.stream()
+                .filter(each -> each.holders().size() > brokers / 2)
+                .forEach(each -> shared.put(each.topicKey(), each.other()));
+        return shared;
     }
 
     /** @param all the defaults of each broker, including the own ones */
@@ -151,8 +162,8 @@ public record SharedDefaults(Map<String, String> replaced, List<Difference> diff
             String brokerKey = BrokerConfigs.brokerKeyOfTopic(key).orElseThrow();
             return holders.entrySet().stream()
                     .max(Comparator.comparingInt(entry -> entry.getValue().size()))
-                    .map(most ->
-                            new Difference(brokerKey, ownText, isDynamic, most.getKey(), List.copyOf(most.getValue())));
+                    .map(most -> new Difference(
+                            key, brokerKey, ownText, isDynamic, most.getKey(), List.copyOf(most.getValue())));
         }
 
         /** The order of a list does not count. */

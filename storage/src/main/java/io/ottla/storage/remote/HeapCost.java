@@ -48,11 +48,12 @@ final class HeapCost {
                 + 2L * (offset.partition().topic().length() + offset.metadata().length());
     }
 
+    /** Leaves out its defaults, which topics share. */
     static long of(SavedTopic topic) {
-        return SAVED_ITEM + of(topic.name()) + of(topic.configs()) + of(topic.defaults());
+        return SAVED_ITEM + of(topic.name()) + of(topic.configs());
     }
 
-    private static long of(Map<String, String> texts) {
+    static long of(Map<String, String> texts) {
         return texts.entrySet().stream()
                 .mapToLong(entry -> of(entry.getKey()) + of(entry.getValue()))
                 .sum();

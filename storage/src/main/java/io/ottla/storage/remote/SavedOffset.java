@@ -13,11 +13,6 @@ public record SavedOffset(Group group, RemotePartition partition, long nextOffse
 
     public record Group(String id, boolean isShare) {}
 
-    /** A copy that does not lie beyond {@code endOffset}. */
-    public SavedOffset cappedAt(long endOffset) {
-        return new SavedOffset(group, partition, Math.min(nextOffset, endOffset), leaderEpoch, metadata);
-    }
-
     JsonObject toJson() {
         return new JsonObject()
                 .put("group", group.id())

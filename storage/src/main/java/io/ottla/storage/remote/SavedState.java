@@ -5,10 +5,13 @@ import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.object.TooLargeException;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -28,8 +31,7 @@ public record SavedState(Bucket bucket) {
 
     private static final String TOPICS = "topics";
     private static final String OFFSETS = "offsets/";
-    private static final PackedLines<SavedTopic> TOPIC_LINES =
-            new PackedLines<>(topic -> topic.toJson().toString(), line -> parse(line, SavedTopic::of), HeapCost::of);
+
     private static final PackedLines<SavedOffset> OFFSET_LINES =
             new PackedLines<>(offset -> offset.toJson().toString(), line -> parse(line, SavedOffset::of), HeapCost::of);
 
@@ -39,15 +41,25 @@ public record SavedState(Bucket bucket) {
     public List<SavedTopic> topics() throws IOException {
         String key = bucket.keys().own(TOPICS);
         try (ReadRoom.Claim claim = bucket.room().forObject(key)) {
-            return TOPIC_LINES
+            return topicLines()
                     .readOrNone(bucket.store(), key, claim)
                     .orElseThrow(() -> new IOException("the object " + key
                             + " is damaged. If that lasts, delete it: it holds the topics' settings, but no records"));
         }
     }
 
+    /** For one object. Topics with equal defaults take the heap for them once. */
+    private static PackedLines<SavedTopic> topicLines() {
+        Map<Map<String, String>, Map<String, String>> known = new HashMap<>();
+        Set<Map<String, String>> counted = new HashSet<>();
+        return new PackedLines<>(
+                topic -> topic.toJson().toString(),
+                line -> parse(line, json -> SavedTopic.of(json, known)),
+                topic -> HeapCost.of(topic) + (counted.add(topic.defaults()) ? HeapCost.of(topic.defaults()) : 0));
+    }
+
     public void saveTopics(List<SavedTopic> topics) throws IOException {
-        bucket.store().put(bucket.keys().own(TOPICS), TOPIC_LINES.pack(topics));
+        bucket.store().put(bucket.keys().own(TOPICS), topicLines().pack(topics));
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * A topic as a restore creates it again.
  *
  * @param configs the topic's own settings
- * @param defaults the brokers' values for the settings that delete records
+ * @param defaults the brokers' values for the other keys that a restored topic keeps
  * @param eraStart the lowest leader epoch of its {@link Era}
  * @param nextProducerId above all ids that its cluster has given out
  */
@@ -42,14 +42,15 @@ public record SavedTopic(
         return object;
     }
 
-    static SavedTopic of(JsonFields json) {
+    /** @param known lets topics with equal defaults share one map */
+    static SavedTopic of(JsonFields json, Map<Map<String, String>, Map<String, String>> known) {
         return new SavedTopic(
                 json.text("name"),
                 Uuid.parse(json.text("id")),
                 json.integer("partitions"),
                 json.integer("replicationFactor"),
                 textsOf(json.object("configs")),
-                textsOf(json.object("defaults")),
+                known.computeIfAbsent(textsOf(json.object("defaults")), first -> first),
                 json.integer("eraStart"),
                 json.number("nextProducerId"));
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.provision.plan;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ScramMechanism;
 import java.util.List;
@@ -28,7 +29,7 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
                     name,
                     partitions.orElse(CreateTopics.DEFAULT),
                     replicas.orElse(CreateTopics.DEFAULT),
-                    TopicKeys.declarable(config.orElse(Map.of())));
+                    TopicKeyTable.setByUsers(config.orElse(Map.of())));
         }
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.provision.plan;
 
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ScramMechanism;
@@ -40,7 +41,7 @@ public record Found(
             int partitions, SortedSet<Integer> replicas, Map<String, String> own, Map<String, String> inherited) {
         /** The settings that a declaration can hold. */
         public Map<String, String> config() {
-            return TopicKeys.declarable(own);
+            return TopicKeyTable.setByUsers(own);
         }
 
         boolean isUnpromotedMirror() {

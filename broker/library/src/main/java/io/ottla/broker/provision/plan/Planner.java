@@ -4,6 +4,7 @@ import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ final class Planner {
 
     private void planTopic(Declared.Topic topic) {
         topic.config().orElse(Map.of()).keySet().stream()
-                .filter(TopicKeys::isOfOtherTool)
+                .filter(TopicKeyTable.OF_TOOLS::has)
                 .forEach(key -> notes.add(key + " of the topic " + topic.name() + " is left to moves and mirrors"));
         Found.Topic present = found.topics().get(topic.name());
         if (present == null) {
@@ -61,7 +62,7 @@ final class Planner {
         } else if (present.isUnpromotedMirror()) {
             notes.add("the topic " + topic.name() + " is a mirror, and is left alone until its promotion");
         } else if (reach == Reach.MATCH) {
-            topic.config().ifPresent(config -> planConfig(topic, present, TopicKeys.declarable(config)));
+            topic.config().ifPresent(config -> planConfig(topic, present, TopicKeyTable.setByUsers(config)));
             topic.partitions().ifPresent(wanted -> planPartitions(topic, present.partitions(), wanted));
             topic.replicas().ifPresent(wanted -> compareReplicas(topic, present.replicas(), wanted));
         }

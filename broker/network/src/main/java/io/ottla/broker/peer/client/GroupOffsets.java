@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId, boolean isShare) {
     private static final int FIRST_VERSION_WITH_MANY_GROUPS = 8;
-    private static final int GROUPS_OF_REQUEST_MAX = 200;
+    public static final int GROUPS_OF_REQUEST_MAX = 200;
 
     /**
      * The place of a group in one partition.
@@ -90,7 +90,9 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
         List<String> ids = List.of(groupId);
         var groups = isShare
                 ? in(brokers.ask(coordinator, starts(ids), DescribeShareGroupOffsetsResponse.class))
-                : in(brokers.ask(coordinator, commits(ids).requireStable(requireStable), OffsetFetchResponse.class));
+                : requireStable
+                        ? in(brokers.ask(coordinator, commits(ids).requireStable(true), OffsetFetchResponse.class))
+                        : commitsOf(brokers, coordinator, ids);
         return groups.get(groupId);
     }
 

@@ -22,6 +22,11 @@ public record Reply<T>(T value, ErrorCode error, String reason) {
         return of(null, errorCode, message);
     }
 
+    /** The same outcome, with another value. */
+    public <R> Reply<R> with(R other) {
+        return new Reply<>(other, error, reason);
+    }
+
     public boolean isOk() {
         return error == ErrorCode.NONE;
     }

@@ -1,9 +1,11 @@
 package io.ottla.broker.backup.job;
 
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Patience.Action;
 import io.ottla.broker.peer.client.Patience.Step;
+import io.ottla.broker.transfer.TargetWriter;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +70,10 @@ public final class Job {
 
     public List<String> problems() {
         return List.copyOf(problems);
+    }
+
+    public TargetWriter writerTo(BrokerCalls brokers) {
+        return new TargetWriter(brokers, limits.requestTimeoutMs());
     }
 
     public Patience patience() {

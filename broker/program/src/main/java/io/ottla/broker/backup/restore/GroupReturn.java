@@ -2,17 +2,14 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
-import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,8 +25,6 @@ import java.util.TreeSet;
  * that may be left from the deleted topic, and would skip records. In a finished one, it replaces none.
  */
 final class GroupReturn {
-    /** The offsets of one request become one batch, and each may have 4 KiB of metadata. */
-    private static final int OFFSETS_OF_REQUEST_MAX = 200;
 
     private final BrokerCalls brokers;
     private final Job job;
@@ -43,15 +38,22 @@ final class GroupReturn {
         restored.stream().filter(topic -> !topic.isRenamed()).forEach(topic -> topics.put(topic.name(), topic));
     }
 
-    /** @param isWhole true to restore also the settings of groups that read none of the topics */
-    void run(List<SavedGroup> groups, boolean isWhole) throws IOException, InterruptedException {
+    /**
+     * Returns the topics in which some group has not got its offsets.
+     *
+     * @param isWhole true to restore also the settings of groups that read none of the topics
+     */
+    Set<String> run(List<SavedGroup> groups, boolean isWhole) throws IOException, InterruptedException {
         List<String> restored = new ArrayList<>();
+        Set<String> unready = new TreeSet<>();
         for (SavedGroup group : groups) {
             List<GroupOffsets.Offset> offsets = group.offsets().stream()
                     .flatMap(offset -> moved(offset).stream())
                     .toList();
             if (!offsets.isEmpty() && attempt(group, () -> commit(group, offsets))) {
                 restored.add(group.id());
+            } else {
+                offsets.forEach(offset -> unready.add(offset.partition().topic()));
             }
             if (!group.settings().isEmpty() && (isWhole || !offsets.isEmpty())) {
                 attempt(group, () -> configure(group));
@@ -65,6 +67,7 @@ final class GroupReturn {
             job.say("These groups have committed other offsets meanwhile, and keep them: " + Names.shown(keptOwn)
                     + ".");
         }
+        return unready;
     }
 
     private boolean attempt(SavedGroup group, Patience.Action action) throws IOException, InterruptedException {
@@ -91,43 +94,14 @@ final class GroupReturn {
     }
 
     private void commit(SavedGroup group, List<GroupOffsets.Offset> offsets) throws IOException {
-        int coordinator =
-                LastingException.check("find the coordinator of a group", Groups.coordinatorOf(brokers, group.id()));
-        var live = new GroupOffsets(brokers, coordinator, group.id(), group.isShare());
-        for (var some : Parts.ofAtMost(OFFSETS_OF_REQUEST_MAX, lacking(live, offsets))) {
-            GroupOffsets.Stored stored = live.store(some);
-            if (stored.hasMembers()) {
-                throw new LastingException("it has members; stop its consumers, and repeat the command");
-            }
-            LastingException.check("set offsets", stored.whole());
-            for (Reply<Void> reply : stored.partitions()) {
-                LastingException.check("set offsets", reply);
-            }
+        TargetWriter.OffsetRule rule =
+                (wanted, own) -> topics.get(wanted.partition().topic()).isFinished() ? own < 0 : own != wanted.next();
+        var stored = job.writerTo(brokers)
+                .storeOffsets(group.id(), group.isShare(), offsets, rule)
+                .orThrow();
+        if (offsets.stream().anyMatch(each -> stored.own().get(each.partition()) != each.next())) {
+            keptOwn.add(group.id());
         }
-        if (!lacking(live, offsets).isEmpty()) {
-            throw new IOException("the group " + Words.name(group.id()) + " does not keep its offsets");
-        }
-    }
-
-    private List<GroupOffsets.Offset> lacking(GroupOffsets live, List<GroupOffsets.Offset> wanted) throws IOException {
-        Map<ReplicaId, Long> present = new HashMap<>();
-        LastingException.check("read offsets", live.read(false))
-                .forEach(offset -> present.put(idOf(offset), offset.next()));
-        List<GroupOffsets.Offset> lacking = new ArrayList<>();
-        for (GroupOffsets.Offset offset : wanted) {
-            long own = present.getOrDefault(idOf(offset), -1L);
-            boolean isFinished = topics.get(offset.partition().topic()).isFinished();
-            if (isFinished ? own < 0 : own != offset.next()) {
-                lacking.add(offset);
-            } else if (own != offset.next()) {
-                keptOwn.add(live.groupId());
-            }
-        }
-        return lacking;
-    }
-
-    private static ReplicaId idOf(GroupOffsets.Offset offset) {
-        return new ReplicaId(offset.topicId(), offset.partition().partition());
     }
 
     private void configure(SavedGroup group) throws IOException {
@@ -140,8 +114,9 @@ final class GroupReturn {
                 .filter(each -> !own.contains(each.getKey()))
                 .map(each -> Configs.Edit.SET.of(each.getKey(), each.getValue()))
                 .toList();
-        if (!edits.isEmpty()) {
-            LastingException.check("change the settings of a group", Configs.change(brokers, resource, edits, false));
-        }
+        job.writerTo(brokers)
+                .storeSettings(group.id(), edits)
+                .forEach((key, reason) -> job.problem("the setting " + key + " of the group " + Words.name(group.id())
+                        + " is not restored: " + reason));
     }
 }

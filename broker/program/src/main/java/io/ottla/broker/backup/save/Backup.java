@@ -7,6 +7,7 @@ import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.backup.job.Leaders;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.UnwrittenException;
@@ -19,17 +20,16 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +41,6 @@ import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup create}. The point is incomplete if the job has problems by then. */
 public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
-    /** The offsets of one request become one batch. */
-    private static final int OFFSETS_OF_REQUEST_MAX = 1_000;
 
     /**
      * @param isFull true to copy all records anew
@@ -165,16 +163,14 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                         mark));
             }
         }
-        for (var some : Parts.ofAtMost(OFFSETS_OF_REQUEST_MAX, ends)) {
-            for (Reply<Void> reply : new GroupOffsets(brokers, coordinator, BackupMark.GROUP, false)
-                    .store(some)
-                    .partitions()) {
-                boolean isDeleted = reply.error() == ErrorCode.UNKNOWN_TOPIC_ID
-                        || reply.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-                if (!isDeleted) {
-                    LastingException.check(action, reply);
-                }
-            }
+        Leaders live = new Leaders().learn(Topics.all(brokers));
+        ends.removeIf(end -> !live.has(end.partition().topic(), end.topicId()));
+        try {
+            job().writerTo(brokers)
+                    .storeOffsets(BackupMark.GROUP, false, ends, TargetWriter.OffsetRule.ALWAYS)
+                    .orThrow();
+        } catch (LastingException refused) {
+            throw new LastingException("cannot " + action + ": " + refused.getMessage());
         }
     }
 

@@ -1,13 +1,11 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
 import io.ottla.storage.remote.SavedState;
-import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Gives groups their saved offsets, in the partitions in which they have none. */
@@ -29,8 +26,6 @@ final class GroupRestore {
     private final Map<Epoch, Long> endOffsets = new HashMap<>();
 
     private record Epoch(RemotePartition partition, int leaderEpoch) {}
-
-    private record Place(Uuid topicId, int partition) {}
 
     GroupRestore(Target target, Report report) {
         this.target = target;
@@ -54,58 +49,31 @@ final class GroupRestore {
 
     private void restoreGroup(SavedOffset.Group group, List<SavedOffset> saved)
             throws IOException, InterruptedException {
-        Set<Place> taken = target.patiently(() -> withOffsets(group));
-        List<SavedOffset> missing = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
-        for (SavedOffset offset : saved) {
-            if (!taken.contains(
-                    new Place(offset.partition().topicId(), offset.partition().partition()))) {
-                SavedOffset capped = offset.cappedAt(endOf(new Epoch(offset.partition(), offset.leaderEpoch())));
-                missing.add(capped);
-                if (!capped.equals(offset)) {
-                    notes.add("  In " + offset.partition() + ", it was at offset " + offset.nextOffset()
-                            + ", among lost records. It goes on at " + capped.nextOffset() + ".");
-                }
-            }
-        }
-        var byTopic = missing.stream()
-                .collect(
-                        Collectors.groupingBy(offset -> offset.partition().topic(), TreeMap::new, Collectors.toList()));
-        for (List<SavedOffset> offsets : byTopic.values()) {
-            if (!target.patiently(() -> commit(group, offsets))) {
-                throw new LastingException("it has members; stop its consumers");
-            }
-        }
-        int kept = saved.size() - missing.size();
-        report.say("Group " + group.id() + ": restored " + Report.count(missing.size(), "offset")
-                + (kept == 0 ? "" : ", and kept " + kept + " that it has in this cluster"));
-        notes.forEach(report::say);
-    }
-
-    private Set<Place> withOffsets(SavedOffset.Group group) throws IOException {
-        return target.check("read its offsets", target.offsetsOf(group).read(false)).stream()
-                .filter(offset -> offset.next() >= 0)
-                .map(offset -> new Place(offset.topicId(), offset.partition().partition()))
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns false if the group refuses because it has members. */
-    private boolean commit(SavedOffset.Group group, List<SavedOffset> saved) throws IOException {
         List<GroupOffsets.Offset> offsets = new ArrayList<>();
+        Map<TopicPartition, String> notes = new HashMap<>();
         for (SavedOffset each : saved) {
-            var name = new TopicPartition(
-                    each.partition().topic(), each.partition().partition());
-            offsets.add(new GroupOffsets.Offset(name, each.partition().topicId(), each.nextOffset(), each.metadata()));
+            RemotePartition place = each.partition();
+            var name = new TopicPartition(place.topic(), place.partition());
+            long next = Math.min(each.nextOffset(), endOf(new Epoch(place, each.leaderEpoch())));
+            offsets.add(new GroupOffsets.Offset(name, place.topicId(), next, each.metadata()));
+            if (next < each.nextOffset()) {
+                notes.put(
+                        name,
+                        "  In " + place + ", it was at offset " + each.nextOffset()
+                                + ", among lost records. It goes on at " + next + ".");
+            }
         }
-        GroupOffsets.Stored stored = target.offsetsOf(group).store(offsets);
-        if (stored.hasMembers()) {
-            return false;
-        }
-        target.check("set its offsets", stored.whole());
-        for (Reply<Void> outcome : stored.partitions()) {
-            target.check("set its offsets", outcome);
-        }
-        return true;
+        var stored = target.patiently(() -> target.writer()
+                .storeOffsets(group.id(), group.isShare(), offsets, TargetWriter.OffsetRule.ONLY_MISSING)
+                .orThrow());
+        int kept = saved.size() - stored.written().size();
+        report.say("Group " + group.id() + ": restored "
+                + Report.count(stored.written().size(), "offset")
+                + (kept == 0 ? "" : ", and kept " + kept + " that it has in this cluster"));
+        offsets.stream()
+                .filter(each ->
+                        notes.containsKey(each.partition()) && stored.own().get(each.partition()) == each.next())
+                .forEach(each -> report.say(notes.get(each.partition())));
     }
 
     /** The log's present end would let a group skip the records that were written since the restore began. */

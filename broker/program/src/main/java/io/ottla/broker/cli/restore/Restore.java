@@ -40,18 +40,18 @@ public final class Restore {
      * @throws IOException when the bucket or the cluster is out of reach
      */
     public List<String> run(List<String> topics, boolean takesOver) throws IOException, InterruptedException {
-        Target.Facts cluster;
+        String clusterId;
         try {
-            cluster = target.survey();
+            clusterId = target.survey();
         } catch (LastingException refused) {
             return List.of(refused.getMessage());
         }
-        Optional<String> otherOwner = bucket.owner().filter(owner -> !owner.equals(cluster.clusterId()));
+        Optional<String> otherOwner = bucket.owner().filter(owner -> !owner.equals(clusterId));
         TopicChoice choice = new TopicChoice(bucket, target, report);
         if (topics.isEmpty() && choice.allNames().isEmpty() && !(takesOver && otherOwner.isPresent())) {
             return List.of("the bucket has no topics; check its name and rsm.config.key.prefix");
         }
-        createTopics(topics, choice, new TopicCreation(target, cluster, random, report));
+        createTopics(topics, choice, new TopicCreation(target, random, report));
         boolean areAllCreated = report.problems().isEmpty();
         for (StoredTopic topic : created) {
             report.attempt("the topic " + topic.name(), () -> completePartitions(topic));
@@ -59,7 +59,7 @@ public final class Restore {
         restoreGroups();
         if (otherOwner.isPresent()) {
             if (takesOver) {
-                takeOver(otherOwner.get(), cluster.clusterId(), areAllCreated && restored.size() == created.size());
+                takeOver(otherOwner.get(), clusterId, areAllCreated && restored.size() == created.size());
             } else {
                 report.say("The bucket belongs to the cluster " + otherOwner.get()
                         + ". This cluster only reads it, and keeps new"

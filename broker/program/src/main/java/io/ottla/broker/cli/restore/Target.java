@@ -4,27 +4,23 @@ import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
-import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.tier.restore.RetentionDefaults;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
-import io.ottla.storage.remote.SavedOffset;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,42 +29,37 @@ import java.util.Optional;
 /** The cluster that gets the topics. A request may be repeated after an {@link IOException}. For use by one thread. */
 public final class Target {
 
-    static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = 20_000;
 
     private static final long PATIENCE_MS = 60_000;
 
     private final BrokerCalls calls;
     private final ClientClock clock;
+    private final TargetWriter writer;
     private final Map<RemotePartition, MetadataResponsePartition> partitions = new HashMap<>();
 
     public Target(BrokerCalls calls, ClientClock clock) {
         this.calls = calls;
         this.clock = clock;
+        this.writer = new TargetWriter(calls, TIMEOUT_MS);
     }
 
-    /**
-     * @param brokers the number of registered brokers
-     * @param defaults the {@link RetentionDefaults} of each running one
-     */
-    record Facts(String clusterId, int brokers, List<Map<String, String>> defaults) {}
-
-    /** Checks that the user is an administrator, and that the brokers have tiered storage. */
-    Facts survey() throws IOException {
+    /** Checks that the user is an administrator, and that the brokers have tiered storage. Returns the cluster's id. */
+    String survey() throws IOException {
         var running = Topics.none(calls).brokers().stream().map(broker -> broker.nodeId());
-        List<Map<String, String>> defaults = new ArrayList<>();
+
         for (int brokerId : running.sorted().toList()) {
-            BrokerConfigs configs = configsOf(brokerId);
-            if (!(Boolean) configs.get("remote.log.storage.system.enable")) {
+
+            if (!(Boolean) configsOf(brokerId).get("remote.log.storage.system.enable")) {
                 throw new LastingException(
                         "broker " + brokerId + " has no tiered storage; start it with the bucket's settings");
             }
-            defaults.add(RetentionDefaults.of(configs));
         }
         var cluster = check("describe the cluster", Nodes.registered(calls, true));
         if ((cluster.clusterAuthorizedOperations() & Operation.ALTER.bit()) == 0) {
             throw noRight("alter the cluster");
         }
-        return new Facts(cluster.clusterId().strip(), cluster.brokers().size(), defaults);
+        return cluster.clusterId().strip();
     }
 
     private BrokerConfigs configsOf(int brokerId) throws IOException {
@@ -111,10 +102,8 @@ public final class Target {
         return new Leader(this, new LedPartition(partition.topicId(), name, known.leaderId()), known.leaderEpoch());
     }
 
-    /** Classic, consumer and streams groups are restored alike. The first member gives a group its type. */
-    GroupOffsets offsetsOf(SavedOffset.Group group) throws IOException {
-        int coordinator = check("find its coordinator", Groups.coordinatorOf(calls, group.id()));
-        return new GroupOffsets(calls, coordinator, group.id(), group.isShare());
+    TargetWriter writer() {
+        return writer;
     }
 
     BrokerCalls calls() {

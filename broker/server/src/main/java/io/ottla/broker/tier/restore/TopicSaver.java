@@ -2,6 +2,8 @@ package io.ottla.broker.tier.restore;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.controller.configdef.TopicKeyTable;
+import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
@@ -11,6 +13,7 @@ import io.ottla.storage.remote.SavedTopic;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +46,18 @@ final class TopicSaver {
     }
 
     static List<SavedTopic> topicsOf(ClusterView view) {
-        Map<String, String> defaults = RetentionDefaults.of(
-                view.brokerConfigs().topicValues(view.defaults().replaced()));
+        Map<String, String> defaults = view.defaults().ofMost(view.brokerConfigs(), view.image());
+        Map<Set<String>, Map<String, String>> byOwnKeys = new HashMap<>();
         return view.image().topics().all().stream()
                 .filter(topic ->
                         !InternalTopics.contains(topic.name()) && !topic.name().equals(REMOTE_METADATA))
                 .sorted(Comparator.comparing(TopicImage::name))
-                .map(topic -> describe(topic, view.image(), defaults))
+                .map(topic -> describe(
+                        topic,
+                        view.image(),
+                        byOwnKeys.computeIfAbsent(
+                                view.image().configs().ofTopic(topic.name()).keySet(),
+                                own -> TopicKeyTable.carriedDefaults(Way.BUCKET, own, defaults))))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.backup.save.Backup;
-import io.ottla.broker.mirror.keep.CopiedSettings;
+import io.ottla.broker.transfer.CopiedSettings;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;

@@ -4,8 +4,11 @@ import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.GroupReader;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.configdef.Fork;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,47 +21,32 @@ import java.util.TreeSet;
  * @param forks by topic
  */
 record GroupRewind(Round round, Map<String, List<Fork>> forks) {
-    private static final String OFFSETS_TOPIC = "__consumer_offsets";
 
     /** Returns the topics that must wait for a group. */
     Set<String> run() throws IOException {
         Set<String> waiting = new TreeSet<>();
-        if (round.topic(OFFSETS_TOPIC) == null) {
-            return waiting;
-        }
-        // A list lacks the groups of a coordinator that moves. So all must be in the same epochs before and after.
-        TopicLogs states = TopicLogs.here(round, OFFSETS_TOPIC);
-        states.ends();
-        for (int coordinator :
-                states.leaders().stream().map(TopicLogs.Leader::id).distinct().toList()) {
-            for (Groups.Listed group : Groups.list(round.own, coordinator).orThrow(Reply::reason)) {
-                waiting.addAll(rewind(new GroupOffsets(round.own, coordinator, group.id(), group.isShare())));
-            }
-        }
-        states.ends();
+        new GroupReader(round.own, any -> true, reply -> waiting.addAll(rewind(reply.orThrow(Reply::reason))))
+                .readAll();
         return waiting;
     }
 
-    private List<String> rewind(GroupOffsets group) throws IOException {
-        List<GroupOffsets.Offset> due = group.read(false).orThrow(Reply::reason).stream()
-                .flatMap(offset -> rewound(offset).stream())
-                .toList();
-        if (due.isEmpty()) {
-            return List.of();
+    private List<String> rewind(GroupReader.Group found) throws IOException {
+        Groups.Listed group = found.listed();
+        List<GroupOffsets.Offset> due = new ArrayList<>();
+        for (GroupOffsets.Row row : found.rows()) {
+            row.outcome().orThrow(Reply::reason);
+            rewound(row.offset()).ifPresent(due::add);
         }
-        GroupOffsets.Stored stored = group.store(due);
-        if (stored.hasMembers()) {
+        if (!due.isEmpty()
+                && round.writer().storeOffsets(group.id(), group.isShare(), due, TargetWriter.OffsetRule.ALWAYS)
+                        instanceof TargetWriter.HasMembers) {
             List<String> topics = due.stream()
                     .map(offset -> offset.partition().topic())
                     .distinct()
                     .toList();
-            round.problem("cannot reverse " + Names.shown(topics) + ": the group " + group.groupId()
+            round.problem("cannot reverse " + Names.shown(topics) + ": the group " + group.id()
                     + " has members here, which may have read records that the source lacks. Stop them");
             return topics;
-        }
-        stored.whole().orThrow(Reply::reason);
-        for (Reply<Void> outcome : stored.partitions()) {
-            outcome.orThrow(Reply::reason);
         }
         return List.of();
     }

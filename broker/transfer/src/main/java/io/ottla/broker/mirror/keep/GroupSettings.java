@@ -4,6 +4,7 @@ import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.controller.image.ConfigResource;
@@ -116,35 +117,17 @@ final class GroupSettings {
     private void store(Round round, String id, Candidate group, Map<String, String> wanted) throws IOException {
         List<AlterableConfig> edits = CopiedSettings.edits(
                 round.view.image().configs().of(resource(id)), wanted, copiedKeys.getOrDefault(id, Set.of()));
-        boolean isStored = edits.isEmpty()
-                || Configs.change(round.own, resource(id), edits, false).isOk()
-                || storeEach(round, id, group, edits);
-        if (isStored) {
+        Map<String, String> refused = round.writer().storeSettings(id, edits);
+        refused.forEach((key, reason) -> round.findings.lack(Gap.Kind.GROUP_SETTINGS.gap(
+                id,
+                group.topics(),
+                "cannot copy the setting " + key + " of the group " + id + ": " + reason,
+                "Change the setting at the source, or the limit in the settings of the brokers here.")));
+        if (refused.isEmpty()) {
             copiedKeys.compute(id, (any, before) -> wanted.isEmpty() ? null : wanted.keySet());
             if (!wanted.isEmpty()) {
                 round.findings.settingsArrived(id, group.topics());
             }
         }
-    }
-
-    /** A value beyond this cluster's limits must not keep the others from arriving. Returns true if all have. */
-    private static boolean storeEach(Round round, String id, Candidate group, List<AlterableConfig> edits)
-            throws IOException {
-        boolean areStored = true;
-        for (AlterableConfig edit : edits) {
-            Reply<Void> changed = Configs.change(round.own, resource(id), List.of(edit), false);
-            if (!changed.isOk()) {
-                areStored = false;
-                round.failed(
-                        changed,
-                        Gap.Kind.GROUP_SETTINGS.gap(
-                                id,
-                                group.topics(),
-                                "cannot copy the setting " + edit.name() + " of the group " + id + ": "
-                                        + changed.reason(),
-                                "Change the setting at the source, or the limit in the settings of the brokers here."));
-            }
-        }
-        return areStored;
     }
 }

@@ -199,7 +199,7 @@ public final class Keeper {
                     round, environment.random(), environment.nowMs().getAsLong());
             new Reversals(round, environment.nowMs().getAsLong()).finish();
             topics.addMissing();
-            SourceGroups groups = SourceGroups.read(round);
+            SourceGroups groups = SourceGroups.read(round, begunMs >= settingsDueMs || orders.isPromoting());
             offsets.copy(round, groups.all(), begunMs);
             if (begunMs >= settingsDueMs) {
                 takeStock(round.withoutProblems(), groups, begunMs);

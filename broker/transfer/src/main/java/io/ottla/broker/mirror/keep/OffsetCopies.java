@@ -4,19 +4,16 @@ import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.peer.client.Groups;
-import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -146,32 +143,15 @@ final class OffsetCopies {
     private boolean store(
             SourceGroups.Group group, List<GroupOffsets.Offset> due, Map<ReplicaId, Copied> known, Round round)
             throws IOException {
-        int coordinator = Groups.coordinatorOf(round.own, group.id()).orThrow(Reply::reason);
-        GroupOffsets here = new GroupOffsets(round.own, coordinator, group.id(), group.isShare());
-        Reply<List<GroupOffsets.Offset>> present = here.read(false);
-        Map<ReplicaId, Long> own = new HashMap<>();
-        if (present.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
-            present.orThrow(Reply::reason).stream()
-                    .filter(offset -> offset.next() >= 0)
-                    .forEach(offset -> own.put(idOf(offset), offset.next()));
+        TargetWriter.OffsetRule rule = (offset, own) -> replaces(offset, own, known.get(idOf(offset)), group, round);
+        TargetWriter.Outcome outcome = round.writer().storeOffsets(group.id(), group.isShare(), due, rule);
+        if (outcome instanceof TargetWriter.HasMembers busy) {
+            noteMembers(group, busy, round);
+            return false;
         }
-        List<GroupOffsets.Offset> changed = due.stream()
-                .filter(offset -> replaces(offset, own.get(idOf(offset)), known.get(idOf(offset)), group, round))
-                .toList();
-        if (!changed.isEmpty()) {
-            GroupOffsets.Stored stored = here.store(changed);
-            if (stored.hasMembers()) {
-                noteMembers(group, changed, own.keySet(), round);
-                return false;
-            }
-            stored.whole().orThrow(Reply::reason);
-            for (Reply<Void> outcome : stored.partitions()) {
-                outcome.orThrow(Reply::reason);
-            }
-        }
-        changed.forEach(offset -> own.put(idOf(offset), offset.next()));
+        Map<TopicPartition, Long> own = outcome.orThrow().own();
         for (GroupOffsets.Offset offset : due) {
-            long skipped = Math.max(0, own.get(idOf(offset)) - offset.next());
+            long skipped = Math.max(0, own.get(offset.partition()) - offset.next());
             known.put(
                     idOf(offset),
                     new Copied(offset.next(), mirrorOf(offset, round).state(), skipped));
@@ -180,12 +160,12 @@ final class OffsetCopies {
     }
 
     /**
-     * @param next the group's offset here, or null
+     * @param next the group's offset here, or -1
      * @param last null if this broker has not dealt with the partition yet
      */
     private static boolean replaces(
-            GroupOffsets.Offset offset, Long next, Copied last, SourceGroups.Group group, Round round) {
-        if (next == null) {
+            GroupOffsets.Offset offset, long next, Copied last, SourceGroups.Group group, Round round) {
+        if (next < 0) {
             return true;
         }
         // After the promotion, an operator may have set the group back. Only a new commit at the source overrides that.
@@ -196,16 +176,16 @@ final class OffsetCopies {
     }
 
     /** With an older offset, the group gets records again. Without any, it may skip them. */
-    private static void noteMembers(
-            SourceGroups.Group group, List<GroupOffsets.Offset> refused, Set<ReplicaId> present, Round round) {
-        List<GroupOffsets.Offset> open =
-                refused.stream().filter(offset -> !isPromoted(offset, round)).toList();
+    private static void noteMembers(SourceGroups.Group group, TargetWriter.HasMembers busy, Round round) {
+        List<GroupOffsets.Offset> open = busy.refused().stream()
+                .filter(offset -> !isPromoted(offset, round))
+                .toList();
         if (open.isEmpty()) {
             return;
         }
         String problem = "the group " + group.id() + " has members here, so its offsets are not copied";
         round.problem(problem);
-        if (open.stream().allMatch(offset -> present.contains(idOf(offset)))) {
+        if (open.stream().allMatch(offset -> busy.own().get(offset.partition()) >= 0)) {
             round.findings.remark(group.topics(), problem + " any more. It may get some records again");
         } else {
             round.findings.lack(Gap.Kind.GROUP.gap(group.id(), group.topics(), problem, "Stop its members here."));

@@ -6,12 +6,10 @@ import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -120,12 +118,11 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
         if (!topics.isEmpty() && leavesSome) {
             PatternParts.unmatchedTopics(choice.topics().orElseThrow(), topics).ifPresent(round.findings::lack);
         }
-        var described = Configs.describe(
-                round.source, topics.stream().map(ConfigResource::topic).toList(), null);
-        List<String> hasty = SourceSettings.sort(round, described).entrySet().stream()
-                .filter(each -> forgetsSoon(each.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<String> hasty = new SourceSettings(round)
+                .read(topics).entrySet().stream()
+                        .filter(each -> forgetsSoon(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList();
         List<String> warnings = new ArrayList<>();
         if (!hasty.isEmpty()) {
             warnings.add(

@@ -27,8 +27,8 @@ record ReversalPlanner(Round round, long nowMs) {
                 .filter(topic -> !round.view.settingsOf(topic.name()).isReadOnly())
                 .forEach(topic -> atSource.put(topic.name(), TopicLogs.atSource(round, topic)));
         List<MirrorPlan.Reversal> reversals = new ArrayList<>();
-        for (var reply : new AgreedDefaults(round).describe(atSource.keySet())) {
-            String name = reply.value().resource().name();
+        round.reader().topics(atSource.keySet(), reply -> {
+            String name = reply.value().name();
             try {
                 Map<String, String> settings = reply.orThrow(Reply::reason).values();
                 TopicMirror.Source source = sourceFor(atSource.get(name), settings);
@@ -37,7 +37,7 @@ record ReversalPlanner(Round round, long nowMs) {
             } catch (IOException e) {
                 round.problem(Reversals.describeFailure(name, e));
             }
-        }
+        });
         findOwnTopics();
         return reversals;
     }

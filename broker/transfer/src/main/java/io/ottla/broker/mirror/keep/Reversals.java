@@ -48,11 +48,11 @@ record Reversals(Round round, long nowMs) {
 
     private List<Fork> forksOf(String name, TopicMirror mirror) throws IOException {
         var topic = round.counterpartOf(name).orElseThrow(() -> new IOException("the source lacks the topic"));
-        Map<String, String> settings = new AgreedDefaults(round)
-                .describe(List.of(name))
-                .getFirst()
-                .orThrow(Reply::reason)
-                .values();
+        Map<String, String> settings = new TreeMap<>();
+        round.reader()
+                .topics(
+                        List.of(name),
+                        reply -> settings.putAll(reply.orThrow(Reply::reason).values()));
         return new ForkSearch(round, TopicLogs.atSource(round, topic), settings, mirror.source(), nowMs).find();
     }
 

@@ -2,8 +2,11 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.SourceReader;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.broker.transfer.stock.Findings;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.HiddenNames;
@@ -77,6 +80,14 @@ final class Round {
                         .filter(mirror -> mirror.source().name().equals(sourceName) && view.has(name, 0))
                         .ifPresent(mirror -> mirrors.put(name, mirror)));
         return mirrors;
+    }
+
+    SourceReader reader() {
+        return new SourceReader(source, metadata);
+    }
+
+    TargetWriter writer() {
+        return new TargetWriter(own, SourceCluster.TIMEOUT_MS);
     }
 
     TopicImage topic(String name) {

@@ -5,12 +5,12 @@ import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.GroupReader;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.NameRange;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the offsets that the source's groups have in the topics of mirrors. Works with Kafka 2.1 and later. */
@@ -28,9 +27,6 @@ final class SourceGroups {
 
     /** Kafka before 2.6 tells no state. */
     private static final Set<String> STATES_WITHOUT_MEMBERS = Set.of("", "Empty", "Dead");
-
-    /** A broker lists no group whose partition of the first has no leader. The second has the offsets of share groups. */
-    private static final Set<String> TOPICS_OF_GROUPS = Set.of("__consumer_offsets", "__share_group_state");
 
     private final Round round;
     private final Map<Uuid, String> names = new HashMap<>();
@@ -75,17 +71,17 @@ final class SourceGroups {
         round.sourceTopics().forEach(topic -> names.put(topic.topicId(), topic.name()));
     }
 
-    /** Leaves out the groups that cannot be read, and then notes all topics as unsettled. */
-    static SourceGroups read(Round round) {
+    /**
+     * Leaves out the groups that cannot be read, and then notes all topics as unsettled.
+     *
+     * @param proves true if a stock or a promotion relies on the list
+     */
+    static SourceGroups read(Round round, boolean proves) {
         SourceGroups groups = new SourceGroups(round);
         Predicate<String> isWanted = Pattern.compile(round.choice.groups()).asMatchPredicate();
-        for (var broker : round.metadata.brokers()) {
-            try {
-                groups.readAt(broker.nodeId(), isWanted);
-            } catch (IOException e) {
-                groups.failed(e.getMessage());
-            }
-        }
+        new GroupReader(round.source, id -> groups.choose(id, isWanted), groups::add)
+                .read(round.metadata, proves)
+                .forEach(doubt -> groups.failed("cannot read all groups of the source: " + doubt.getMessage()));
         groups.checkLeaders();
         if (!groups.unwanted.isEmpty()) {
             round.findings.remark(
@@ -127,7 +123,7 @@ final class SourceGroups {
 
     private void checkLeaders() {
         round.sourceTopics().stream()
-                .filter(topic -> TOPICS_OF_GROUPS.contains(topic.name())
+                .filter(topic -> topic.name().equals("__share_group_state")
                         && topic.partitions().stream().anyMatch(each -> each.leaderId() < 0))
                 .forEach(topic -> failed("some groups cannot be read, since a partition of the source's " + topic.name()
                         + " has no leader"));
@@ -139,32 +135,25 @@ final class SourceGroups {
         round.unsettledTopics.addAll(round.followedTopics());
     }
 
-    private void readAt(int coordinator, Predicate<String> isWanted) throws IOException {
-        Map<Boolean, List<Groups.Listed>> byChoice = Groups.list(round.source, coordinator)
-                .orThrow(
-                        reply -> "cannot list the groups of the source's broker " + coordinator + ": " + reply.reason())
-                .stream()
-                // The source's backups say nothing about those of this cluster.
-                .filter(group -> !group.id().equals(BackupMark.GROUP))
-                .collect(Collectors.partitioningBy(group -> isWanted.test(group.id())));
-        byChoice.get(false).forEach(group -> unwanted.add(group.id()));
-        List<Groups.Listed> listed = byChoice.get(true);
-        listed.forEach(group -> wantedIds.add(group.id()));
-        var rows = GroupOffsets.ofAll(round.source, coordinator, listed);
-        listed.stream()
-                .filter(group -> rows.containsKey(group.id()))
-                .forEach(group -> add(group, rows.get(group.id())));
+    /** The source's backups say nothing about those of this cluster. */
+    private boolean choose(String id, Predicate<String> isWanted) {
+        if (!id.equals(BackupMark.GROUP)) {
+            (isWanted.test(id) ? wantedIds : unwanted).add(id);
+        }
+        return wantedIds.contains(id);
     }
 
-    private void add(Groups.Listed group, Reply<List<GroupOffsets.Row>> rows) {
-        Stream.<Reply<?>>concat(Stream.of(rows), rows.value().stream().map(GroupOffsets.Row::outcome))
+    private void add(Reply<GroupReader.Group> reply) {
+        Groups.Listed group = reply.value().listed();
+        List<GroupOffsets.Row> rows = reply.value().rows();
+        Stream.<Reply<?>>concat(Stream.of(reply), rows.stream().map(GroupOffsets.Row::outcome))
                 .filter(outcome -> !outcome.isOk() && outcome.error() != ErrorCode.GROUP_ID_NOT_FOUND)
                 .findFirst()
                 .ifPresent(error -> failed(group.id(), error));
         List<GroupOffsets.Row> ofMirrors = new ArrayList<>();
         Set<String> topics = new TreeSet<>();
         Set<String> otherTopics = new TreeSet<>();
-        for (GroupOffsets.Row row : rows.value()) {
+        for (GroupOffsets.Row row : rows) {
             GroupOffsets.Offset offset = row.offset();
             offset.named(names::get).filter(any -> offset.next() >= 0).ifPresent(name -> {
                 (round.follows(name.topic()) ? topics : otherTopics).add(name.topic());

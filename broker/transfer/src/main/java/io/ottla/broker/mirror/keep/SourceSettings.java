@@ -1,59 +1,91 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.observe.status.Names;
-import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.CopiedSettings;
+import io.ottla.broker.transfer.SourceReader;
+import io.ottla.broker.transfer.SourceTopic;
 import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.TopicKeyTable;
+import io.ottla.controller.configdef.TopicKeyTable.Way;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Sorts the settings of the source's topics, and notes those that their mirrors cannot get. */
 final class SourceSettings {
-    private static final String FLUSH = "flush.messages";
+    private final Round round;
+    private final Map<String, Map<String, String>> settings = new TreeMap<>();
+    private final Map<Remark, List<String>> remarks = new LinkedHashMap<>();
+    private final Map<String, String> defaultsHere;
 
-    private SourceSettings() {}
+    /** The words before and after the names of the topics. */
+    private record Remark(String before, String after) {}
+
+    SourceSettings(Round round) {
+        this.round = round;
+        this.defaultsHere = round.view.brokerConfigs().topicValues(Map.of()).texts();
+    }
+
+    /** Without an agreement, a mirror keeps its value. A new one takes the told policy, which explains gaps to its copier. */
+    static CopiedSettings sorted(Round round, SourceTopic topic) {
+        Map<String, String> former = new TreeMap<>(round.view.image().configs().ofTopic(topic.name()));
+        former.computeIfAbsent("cleanup.policy", topic.defaults()::get);
+        return topic.sorted(Way.MIRROR, former);
+    }
 
     /** Returns the settings for each mirror. Leaves out the topics whose settings cannot be read. */
-    static Map<String, Map<String, String>> sort(Round round, List<Reply<Configs.Described>> described) {
-        Map<String, Map<String, String>> settings = new TreeMap<>();
-        Map<String, List<String>> topicsByLocalKey = new TreeMap<>();
-        List<String> lessDurable = new ArrayList<>();
-        for (var reply : described) {
-            String topic = reply.value().resource().name();
-            if (!reply.isOk()) {
-                round.failed(reply, unread(topic, reply));
-                continue;
-            }
-            CopiedSettings sorted = CopiedSettings.of(reply.value());
-            settings.put(topic, sorted.copied());
-            if (!sorted.copied().containsKey(FLUSH)
-                    && "1".equals(reply.value().values().get(FLUSH))
-                    && round.view.settingsOf(topic).log().flushes().messages() > 1) {
-                lessDurable.add(topic);
-            }
-            sorted.dropped().forEach((key, value) -> round.findings.lack(dropped(topic, key, value)));
-            sorted.local()
-                    .forEach(key -> topicsByLocalKey
-                            .computeIfAbsent(key, any -> new ArrayList<>())
-                            .add(topic));
-        }
-        topicsByLocalKey.forEach((key, own) -> round.findings.remark(
-                own,
-                "the setting " + key + " concerns the source's brokers, and is not copied for " + Names.shown(own)));
-        noteLessDurable(round, lessDurable);
+    Map<String, Map<String, String>> read(Collection<String> names) throws IOException {
+        round.reader().topics(names, this::take);
+        remarks.forEach(
+                (words, topics) -> round.findings.remark(topics, words.before() + Names.shown(topics) + words.after()));
         return settings;
     }
 
-    /** The default is not copied: it suits one site's disks and power, and a copy would leave out the internal topics. */
-    private static void noteLessDurable(Round round, List<String> topics) {
-        if (!topics.isEmpty()) {
-            round.findings.remark(
-                    topics,
-                    "the source flushes each record, but here a power failure of all nodes may lose the newest records of "
-                            + Names.shown(topics) + ". Set log.flush.interval.messages=1 for the brokers here");
+    private void take(Reply<SourceTopic> reply) {
+        String topic = reply.value().name();
+        if (!reply.isOk()) {
+            round.failed(reply, unread(topic, reply));
+            return;
         }
+        CopiedSettings sorted = sorted(round, reply.value());
+        settings.put(topic, sorted.copied());
+        sorted.dropped().forEach((key, value) -> round.findings.lack(dropped(topic, key, value)));
+        for (String key : sorted.local().keySet()) {
+            remark("the setting " + key + " concerns the source's brokers, and is not copied for ", topic, "");
+        }
+        if (!Collections.disjoint(reply.value().unconfirmed(), sorted.defaults().keySet())) {
+            remark("no second broker of the source confirms some defaults of ", topic, ". Check the retention here");
+        }
+        int replicas = round.originOf(topic).map(SourceReader::replicasOf).orElse(0);
+        if (replicas > 0 && round.topic(topic).partition(0).replicas().size() < replicas) {
+            remark(
+                    "the source has more replicas of ",
+                    topic,
+                    ". 'ottla balance --replicas " + replicas + "' adds them");
+        }
+        Map<String, String> own = round.view.image().configs().ofTopic(topic);
+        reply.value().defaults().forEach((key, value) -> {
+            if (TopicKeyTable.isOfDurability(key)
+                    && TopicKeyTable.needs(key, value, own.getOrDefault(key, defaultsHere.get(key)))) {
+                String setting = BrokerConfigs.brokerKeyOfTopic(key).orElse(key) + "=" + value;
+                remark(
+                        "the source is more durable. Here, a crash or a power failure may lose the newest records of ",
+                        topic,
+                        ". Set " + setting + " for the brokers here");
+            }
+        });
+    }
+
+    private void remark(String before, String topic, String after) {
+        remarks.computeIfAbsent(new Remark(before, after), first -> new ArrayList<>())
+                .add(topic);
     }
 
     private static Gap unread(String topic, Reply<?> reply) {

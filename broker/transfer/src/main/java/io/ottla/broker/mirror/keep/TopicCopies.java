@@ -1,12 +1,13 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.api.topic.GrowthField;
-import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.CarriedTopic;
+import io.ottla.broker.transfer.CopiedSettings;
+import io.ottla.broker.transfer.SourceReader;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
@@ -54,12 +55,12 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         }
         round.unsettledTopics.addAll(missing.keySet());
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
-            for (var reply : new AgreedDefaults(round).describe(missing.keySet())) {
-                String name = reply.value().resource().name();
+            round.reader().topics(missing.keySet(), reply -> {
+                String name = reply.value().name();
                 if (check("read the settings of " + name + " at the source", reply)) {
-                    create(missing.get(name), CopiedSettings.of(reply.value()).copied());
+                    create(missing.get(name), SourceSettings.sorted(round, reply.value()));
                 }
-            }
+            });
         }
         for (String name : round.followedTopics()) {
             grow(name, round.originOf(name).orElseThrow().partitions().size());
@@ -72,8 +73,8 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     }
 
     void copySettings() throws IOException {
-        for (var settings : SourceSettings.sort(round, new AgreedDefaults(round).describe(round.followedTopics()))
-                .entrySet()) {
+        for (var settings :
+                new SourceSettings(round).read(round.followedTopics()).entrySet()) {
             String name = settings.getKey();
             var edits = CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue());
             if (!edits.isEmpty()) {
@@ -92,7 +93,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     }
 
     /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */
-    private void create(MetadataResponse.MetadataResponseTopic topic, Map<String, String> copied) throws IOException {
+    private void create(MetadataResponse.MetadataResponseTopic topic, CopiedSettings copied) {
         if (topic.partitions().isEmpty()) {
             return;
         }
@@ -100,35 +101,27 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
                 topic.partitions().stream().mapToInt(each -> each.leaderEpoch()).reduce(0, Math::max);
         var source = new TopicMirror.Source(
                 round.sourceName, Era.startAfter(highestEpoch), nowMs, topic.topicId(), round.metadata.clusterId());
-        Map<String, String> settings = new TreeMap<>(copied);
+        Map<String, String> settings = copied.copied();
         settings.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
         settings.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id());
         long nextProducerId = round.view.image().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN
                 ? TopicMirror.PRODUCER_ID_MIN
                 : random.nextLong(TopicMirror.PRODUCER_ID_MIN, FIRST_PRODUCER_ID_MAX);
         int partitions = topic.partitions().size();
-        var request = new RestoreField(
-                        new RestoreTopic.Origin(Ids.random(random), source.firstEpoch(), nextProducerId), partitions)
-                .requestFor(new Topics.NewTopic(topic.name(), partitions, replicasFor(topic), settings).toMessage())
-                .timeoutMs(SourceCluster.TIMEOUT_MS);
-        Reply<?> created = Topics.create(round.own, request);
-        // This broker may not have heard of its own earlier creation yet.
-        if (created.error() != ErrorCode.TOPIC_ALREADY_EXISTS
-                && check("create the mirror of " + topic.name(), created)) {
-            LOG.info("Created {} as a mirror of {}, with {} partitions", topic.name(), round.sourceName, partitions);
+        int replicas = Math.max(SourceReader.replicasOf(topic), (Integer)
+                round.view.brokerConfigs().get("default.replication.factor"));
+        var origin = new RestoreTopic.Origin(Ids.random(random), source.firstEpoch(), nextProducerId);
+        try {
+            // This broker may not have heard of its own earlier creation yet.
+            var plan =
+                    round.writer().plan(new CarriedTopic(topic.name(), partitions, replicas, copied, settings, origin));
+            if (plan.isPresent() && round.writer().create(plan.get()).isPresent()) {
+                LOG.info(
+                        "Created {} as a mirror of {}, with {} partitions", topic.name(), round.sourceName, partitions);
+            }
+        } catch (IOException refused) {
+            round.problem(refused.getMessage());
         }
-    }
-
-    /** As many as the source has, or as this cluster gives new topics, if there are enough brokers. */
-    private int replicasFor(MetadataResponse.MetadataResponseTopic topic) {
-        int atSource = topic.partitions().stream()
-                .mapToInt(each -> each.replicaNodes().size())
-                .min()
-                .orElse(1);
-        int byDefault = (Integer) round.view.brokerConfigs().get("default.replication.factor");
-        return Math.min(
-                Math.max(atSource, byDefault),
-                round.view.image().nodes().allBrokers().size());
     }
 
     private void grow(String name, int count) throws IOException {

@@ -1,10 +1,11 @@
-package io.ottla.broker.mirror.keep;
+package io.ottla.broker.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import java.util.List;
@@ -27,7 +28,8 @@ class CopiedSettingsTest {
     }
 
     private static CopiedSettings sorted(List<DescribeConfigsResourceResult> entries) {
-        return CopiedSettings.of(new Configs.Described(ConfigResource.topic("t"), entries));
+        return SourceTopic.of(new Configs.Described(ConfigResource.topic("t"), entries))
+                .sorted(Way.MIRROR, Map.of());
     }
 
     @Test
