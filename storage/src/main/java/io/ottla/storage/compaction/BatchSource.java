@@ -1,6 +1,7 @@
 package io.ottla.storage.compaction;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LegacyMessage;
@@ -28,6 +29,7 @@ final class BatchSource {
     private final long logStartOffset;
     private final long endOffset;
     private final LongConsumer onRead;
+    private final PageCache pages;
     private final RecordBatch stored = new RecordBatch();
     private final int unpackedBytesMax;
     private Optional<RecordBatch> batch = Optional.empty();
@@ -51,6 +53,7 @@ final class BatchSource {
         this.endOffset = bounds.endOffset();
         this.block = block.clear().limit(0);
         this.onRead = tools.throttle();
+        this.pages = tools.disk().pages();
         this.unpackedBytesMax = tools.unpackedBytesMax();
     }
 
@@ -162,6 +165,7 @@ final class BatchSource {
         }
         block.clear().limit(Math.min(block.capacity(), sizeBytes - next));
         int read = file.read(next, block);
+        pages.readHistory(path, blockStart, next);
         onRead.accept(Math.max(0, read));
         block.flip();
         blockStart = next;

@@ -12,9 +12,11 @@ import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
+import io.ottla.storage.segment.SegmentPages;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
 /**
@@ -101,6 +103,7 @@ final class CleanedSegment {
             segment.noteAppended(
                     LegacyMessage.headerOf(view.wrap(batches, at)), plan.rules().indexIntervalBytes());
         }
+        new SegmentPages(segment).writebackOfLast(size).run();
     }
 
     /** Writes the remaining batches. Returns false if the disk had no room for all. */
@@ -118,6 +121,9 @@ final class CleanedSegment {
             // The files are deleted, and the next compaction writes new ones.
             throw refused.getCause() instanceof ShortageException shortage ? shortage : refused;
         }
+        // The pages will be found under the name that the swap gives them.
+        Path swapped = plan.folder().resolve(SegmentFileName.of(baseOffset, Kind.LOG));
+        disk.pages().readHistory(swapped, 0, segment.sizeBytes());
         segment.close();
         return segment.facts();
     }

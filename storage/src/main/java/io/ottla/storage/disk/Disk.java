@@ -74,6 +74,10 @@ public interface Disk {
      */
     Optional<String> cacheId(Path file) throws IOException;
 
+    default PageCache pages() {
+        return PageCache.UNKNOWN;
+    }
+
     /** True if an existing path is known to lie on a disk of this machine, and not behind a network. Slow. */
     default boolean isLocal(Path path) {
         return false;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The file system of this machine. */
@@ -27,9 +28,36 @@ public final class FileDisk implements Disk {
     private static final boolean WINDOWS =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
+    private final PageCache pages;
+
+    /** A disk that leaves the page cache to the kernel. */
+    public FileDisk() {
+        this(PageCache.UNKNOWN);
+    }
+
+    private FileDisk(PageCache pages) {
+        this.pages = pages;
+    }
+
+    /**
+     * Like {@link #forThisSystem}, with a {@link PageCache} where the system has one that can be asked.
+     *
+     * @param historyBytesMax the share of history in it. Not asked before there is any
+     */
+    public static Disk withPageCache(LongSupplier historyBytesMax, LongSupplier steadyMs) {
+        return "Linux".equals(System.getProperty("os.name"))
+                ? new FileDisk(new LinuxPageCache(historyBytesMax, steadyMs))
+                : forThisSystem();
+    }
+
     /** The disk for a broker or a command. On Windows, this class alone does not keep the promises of {@link Disk}. */
     public static Disk forThisSystem() {
         return WINDOWS ? WindowsDisk.inRealTime(new FileDisk()) : new FileDisk();
+    }
+
+    @Override
+    public PageCache pages() {
+        return pages;
     }
 
     @Override

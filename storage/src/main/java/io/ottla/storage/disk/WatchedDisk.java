@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 @SuppressWarnings("try") // A Caller is a resource only to be closed.
 public final class WatchedDisk implements Disk {
     private final Disk disk;
+    private final PageCache pages = new WatchedPages();
     private final Queue<Caller> callers = new ConcurrentLinkedQueue<>();
 
     @SuppressWarnings("ThreadLocalUsage") // Each node in a JVM has its own callers.
@@ -127,6 +128,36 @@ public final class WatchedDisk implements Disk {
     public Optional<String> cacheId(Path file) throws IOException {
         try (Caller unused = enter(file)) {
             return disk.cacheId(file);
+        }
+    }
+
+    @Override
+    public PageCache pages() {
+        return pages;
+    }
+
+    /** Only questions are watched, since shards ask them. Advice may wait long on a sound disk. */
+    private final class WatchedPages implements PageCache {
+        @Override
+        public boolean canTell() {
+            return disk.pages().canTell();
+        }
+
+        @Override
+        public boolean lacks(Path file, long from, long to) {
+            try (Caller unused = enter(file)) {
+                return disk.pages().lacks(file, from, to);
+            }
+        }
+
+        @Override
+        public void readHistory(Path file, long from, long to) {
+            disk.pages().readHistory(file, from, to);
+        }
+
+        @Override
+        public void wroteHistory(Path file, long from, long to) {
+            disk.pages().wroteHistory(file, from, to);
         }
     }
 

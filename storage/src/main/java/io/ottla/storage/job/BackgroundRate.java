@@ -65,7 +65,7 @@ record BackgroundRate(double limit, double workRate, double freeRate, double usu
 
     /** Rises faster than it falls, and so stays near the upper samples. A single long pause counts little. */
     private static double smoothed(double beforeMs, long sampleMs) {
-        double changeMs = Math.min(sampleMs, 2 * toleratedMs(beforeMs)) - beforeMs;
+        double changeMs = Math.min((double) sampleMs, 2 * toleratedMs(beforeMs)) - beforeMs;
         return beforeMs + changeMs / (changeMs > 0 ? 4 : 16);
     }
 }

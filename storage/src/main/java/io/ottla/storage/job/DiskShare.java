@@ -13,11 +13,14 @@ public final class DiskShare {
     /** The time of a step counts towards its pause, up to this much. */
     private static final long CREDIT_US = 50_000;
 
+    private static final long CONGESTION_MS = 200;
+
     private final FreshRequests requests;
     private final AtomicLong spentBytes = new AtomicLong();
     private final AtomicLong paidUntilUs = new AtomicLong();
     private volatile BackgroundRate rate;
     private volatile boolean hasHeldBack;
+    private volatile long congestedUntilMs;
 
     DiskShare(FreshRequests requests, BackgroundRate rate) {
         this.requests = requests;
@@ -29,7 +32,16 @@ public final class DiskShare {
         long nowMs = requests.steadyMs();
         requests.evaluateIfDue(nowMs);
         spentBytes.addAndGet(bytes);
-        if (bytes <= 0 || !isLimited()) {
+        return bytes <= 0 ? 0 : Math.max(pay(bytes, nowMs), congestedUntilMs - nowMs);
+    }
+
+    /** Pauses all work for a moment, because the disk lags behind its writes. */
+    public void noteCongested() {
+        congestedUntilMs = requests.steadyMs() + CONGESTION_MS;
+    }
+
+    private long pay(long bytes, long nowMs) {
+        if (!isLimited()) {
             return 0;
         }
         long nowUs = nowMs * 1_000;
@@ -47,15 +59,10 @@ public final class DiskShare {
         return rate.limit() < BackgroundRate.UNLIMITED;
     }
 
-    /** The time until all pauses so far are over. Others may prolong it, so wait for the result of {@link #spend}. */
-    public long pauseMs() {
-        return isLimited() ? Math.max(0, paidUntilUs.get() / 1_000 - requests.steadyMs()) : 0;
-    }
-
     void adjust(BackgroundRate.Requests fresh, double seconds, boolean isSilent) {
         BackgroundRate next =
                 rate.after(fresh, new BackgroundRate.Work(spentBytes.getAndSet(0) / seconds, hasHeldBack));
         rate = isSilent ? next.withoutLimit() : next;
-        hasHeldBack = pauseMs() > 0;
+        hasHeldBack = isLimited() && paidUntilUs.get() / 1_000 > requests.steadyMs();
     }
 }

@@ -50,6 +50,10 @@ final class BatchFinder {
         return Optional.of(new BatchPlace(scan.position(), scan.endPosition(), batch.baseOffset(), batch.lastOffset()));
     }
 
+    SparseIndex index() {
+        return offsets;
+    }
+
     /** See {@link LogSegment#walk}. */
     boolean walk(long offset, int sizeBytes, Predicate<BatchOutline> goesOn) throws IOException {
         if (find(offset, Long.MIN_VALUE, sizeBytes).isEmpty()) {

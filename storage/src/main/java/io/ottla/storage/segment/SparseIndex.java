@@ -66,6 +66,10 @@ final class SparseIndex {
         return written;
     }
 
+    long bytesInFile() {
+        return (long) written * layout.entrySize();
+    }
+
     /** The length of the file when all entries are written. */
     long sizeInBytes() {
         return (long) entries * layout.entrySize();

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 class SharedPaceTest {
     private static final int MIB = 1 << 20;
     private static final int STEP_MS = 10;
-    private static final IntUnaryOperator NO_REQUESTS = rate -> -1;
-    private static final IntUnaryOperator QUEUE_ABOVE_120 = rate -> rate > 120 ? 80 : 4;
 
     private final DiskJobs jobs = new DiskJobs(new SimulatedDisk(1), SpaceReserve.DEFAULT);
     private final List<DiskJob> running = new ArrayList<>();
@@ -37,6 +35,10 @@ class SharedPaceTest {
         for (JobKind kind : List.of(JobKind.COMPACTION, JobKind.MOVE)) {
             running.add(jobs.open(kind, new TopicPartition("t", 0), Path.of("/" + kind)));
         }
+    }
+
+    private int queueAbove120(int rate) {
+        return rate > 120 ? 80 : 4;
     }
 
     /** @param latencyMs gets the MiB/s of the last 200 ms */
@@ -63,7 +65,7 @@ class SharedPaceTest {
 
     @Test
     void workThatDelaysRequestsTakesWhatIsLeft() {
-        Outcome outcome = run(120, QUEUE_ABOVE_120);
+        Outcome outcome = run(120, this::queueAbove120);
         assertThat(outcome.mibPerSecond()).isBetween(85, 120);
         assertThat(outcome.slowPercent()).isLessThan(8);
     }
@@ -75,9 +77,9 @@ class SharedPaceTest {
 
     @Test
     void theLimitEndsWithTheRequests() {
-        assertThat(run(10, QUEUE_ABOVE_120).mibPerSecond()).isLessThan(130);
-        run(4, NO_REQUESTS);
-        assertThat(run(5, NO_REQUESTS).mibPerSecond()).isEqualTo(200);
+        assertThat(run(10, this::queueAbove120).mibPerSecond()).isLessThan(130);
+        run(4, rate -> -1);
+        assertThat(run(5, rate -> -1).mibPerSecond()).isEqualTo(200);
     }
 
     @Test
@@ -86,7 +88,7 @@ class SharedPaceTest {
         assertThat(run(10, rate -> 300).mibPerSecond()).isBetween(66, 150);
         assertThat(run(10, rate -> 300).mibPerSecond()).isEqualTo(200);
         run(30, rate -> 4);
-        assertThat(run(30, QUEUE_ABOVE_120).mibPerSecond())
+        assertThat(run(30, this::queueAbove120).mibPerSecond())
                 .as("the delay is forgotten")
                 .isLessThan(120);
     }
@@ -99,13 +101,13 @@ class SharedPaceTest {
     @Test
     void aBacklogGainsOnHeavyWrites() {
         requestBytes = 40 * MIB / 100;
-        assertThat(run(30, QUEUE_ABOVE_120).mibPerSecond()).isGreaterThan(4 * 40);
+        assertThat(run(30, this::queueAbove120).mibPerSecond()).isGreaterThan(4 * 40);
     }
 
     @Test
     void aThrottleHoldsBesideThePace() {
         jobs.throttle(JobKind.MOVE, 2 * MIB);
         jobs.throttle(JobKind.COMPACTION, 3 * MIB);
-        assertThat(run(30, QUEUE_ABOVE_120).mibPerSecond()).isEqualTo(5);
+        assertThat(run(30, this::queueAbove120).mibPerSecond()).isEqualTo(5);
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.storage.log.append;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.environment.StagedBatches;
@@ -9,6 +10,7 @@ import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentPages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -159,6 +161,11 @@ public final class LogWriter {
         CacheClock cacheClock = log.environment.cacheClock();
         cacheClock.passed(bytes);
         log.cached.noteWritten(log.logEndOffset(), cacheClock.age());
+        log.justUsed.noteWritten(log.logEndOffset(), log.environment.moment());
+        if (PageCache.completesChunk(sizeBefore, active.sizeBytes())) {
+            Runnable writeback = new SegmentPages(active).writebackOfLast(bytes);
+            log.environment.writebacks().offer(log.partition, Math.max(bytes, PageCache.CHUNK_BYTES), writeback);
+        }
         log.noteWritten(endOffset);
         batches.removeFirst(count, bytes);
     }

@@ -19,6 +19,11 @@ public final class CacheClock {
         passedBytes += bytes;
     }
 
+    /** The part of the page cache that the logs of this thread probably have. */
+    public long cachedBytes() {
+        return 2 * ageBytes;
+    }
+
     /** The current age. */
     public long age() {
         return passedBytes / ageBytes;

@@ -1,7 +1,9 @@
 package io.ottla.storage.log.environment;
 
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.SpaceReserve;
@@ -32,8 +34,15 @@ public final class LogEnvironment {
 
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
     private DiskJobs jobs;
+    private Writebacks writebacks = (partition, bytes, writeback) -> {};
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
+
+    /** Gets a task whenever a log has written whole chunks. It runs the task if they are history. */
+    @FunctionalInterface
+    public interface Writebacks {
+        void offer(TopicPartition partition, int bytes, Runnable writeback);
+    }
 
     /** An environment with defaults for the reserve and the size of the page cache. */
     public LogEnvironment(FilePool files, PendingDeletions deletions, RandomGenerator random) {
@@ -128,6 +137,19 @@ public final class LogEnvironment {
 
     public CacheClock cacheClock() {
         return cacheClock;
+    }
+
+    /** Counts the time in steps, of which two make {@link PageCache#TRUSTED_MS}. */
+    public long moment() {
+        return jobs.requests().steadyMs() / (PageCache.TRUSTED_MS / 2);
+    }
+
+    public void useWritebacks(Writebacks given) {
+        writebacks = given;
+    }
+
+    public Writebacks writebacks() {
+        return writebacks;
     }
 
     public SpaceGauge gaugeOf(Path logDir) {

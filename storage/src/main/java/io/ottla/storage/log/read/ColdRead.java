@@ -12,6 +12,7 @@ import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentPages;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -45,6 +46,7 @@ public final class ColdRead {
     private final long fromOffset;
     private final int maxBytes;
     private final int aheadBytes;
+    private final Age age;
     private long toOffset;
     private int readBytes;
     private int goodBytes;
@@ -63,6 +65,15 @@ public final class ColdRead {
         SCRUB
     }
 
+    /** How old the records of a read are. */
+    enum Age {
+        /** Near the log's end. Their readers have merely paused, or the broker has restarted. */
+        TAIL,
+        /** Written so lately that other readers expect them in memory. */
+        RECENT,
+        HISTORY
+    }
+
     /**
      * The segment to read.
      *
@@ -71,7 +82,8 @@ public final class ColdRead {
     record Source(
             Disk disk, Path folder, SegmentFacts segment, SegmentCheck.Expected expected, Check check, long rewrites) {}
 
-    ColdRead(Source source, long fromOffset, int maxBytes, int aheadBytes) {
+    ColdRead(Source source, long fromOffset, int maxBytes, int aheadBytes, Age age) {
+        this.age = age;
         this.source = source;
         this.fromOffset = fromOffset;
         this.maxBytes = maxBytes;
@@ -130,6 +142,10 @@ public final class ColdRead {
 
     private void read(LogSegment view) throws IOException {
         SegmentCheck.Expected expected = source.expected();
+        SegmentPages pages = new SegmentPages(view);
+        if (source.check() != Check.SCRUB) {
+            pages.loadIndex();
+        }
         Optional<BatchPlace> first = view.find(fromOffset);
         if (first.isEmpty()) {
             nextOffset = expected.stopOffset();
@@ -145,6 +161,9 @@ public final class ColdRead {
         SegmentCheck.Result result =
                 new SegmentCheck(view, expected).run(fromOffset, first.get(), mark, mark + maxBytes);
         readBytes = result.endPosition() - first.get().position();
+        if (age == Age.HISTORY) {
+            pages.readHistory(first.get().position(), result.endPosition());
+        }
         nextOffset = Math.max(fromOffset, result.nextOffset());
         if (result.damage().isPresent()) {
             refuse(readBytes, result.damage().get());
@@ -176,6 +195,18 @@ public final class ColdRead {
     /** True if the read has failed only because the process could open no more files. */
     public boolean lackedFiles() {
         return lackedFiles;
+    }
+
+    /** True if the records are probably the last few of their log. */
+    public boolean isOfTail() {
+        return age == Age.TAIL;
+    }
+
+    /** True if this read may make {@code later}, of the same log, needless. */
+    public boolean mayCover(ColdRead later) {
+        return fromOffset <= later.fromOffset
+                && maxBytes >= later.maxBytes
+                && source.segment().baseOffset() == later.source.segment().baseOffset();
     }
 
     Source source() {

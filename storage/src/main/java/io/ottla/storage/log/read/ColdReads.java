@@ -5,8 +5,12 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
+import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
+import io.ottla.storage.segment.SegmentPages;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,6 +23,11 @@ public final class ColdReads {
     private static final int READS_AHEAD = 8;
 
     private static final int AHEAD_BYTES_MAX = 8 << 20;
+
+    /** So many reads ahead fit into the page cache together. Larger ones would be evicted before their use. */
+    private static final int AHEAD_PER_CACHE = 128;
+
+    private static final int TAIL_BYTES = 1 << 20;
 
     private final LogState log;
     private final LogFlusher flusher;
@@ -56,7 +65,10 @@ public final class ColdReads {
         if (next.isEmpty() || !isCold(next.getAsLong(), wanted)) {
             return Optional.empty();
         }
-        int ahead = (int) Math.min((long) READS_AHEAD * wanted, AHEAD_BYTES_MAX);
+        int reads = log.environment.jobs().shareOf(log.logDir()).isLimited() ? READS_AHEAD / 2 : READS_AHEAD;
+        long fitting =
+                Math.clamp(log.environment.cacheClock().cachedBytes() / AHEAD_PER_CACHE, wanted, (long) reads * wanted);
+        int ahead = (int) Math.min(fitting, AHEAD_BYTES_MAX);
         return Optional.of(read(next.getAsLong(), wanted, ahead, check));
     }
 
@@ -86,7 +98,19 @@ public final class ColdReads {
         };
         ColdRead.Source source = new ColdRead.Source(
                 log.environment.disk(), log.folder, log.segments.get(index).facts(), expected, check, rewrites());
-        return new ColdRead(source, startOffset, maxBytes, aheadBytes);
+        return new ColdRead(source, startOffset, maxBytes, aheadBytes, ageOf(startOffset, index));
+    }
+
+    private ColdRead.Age ageOf(long offset, int index) {
+        LogSegment segment = log.segments.get(index);
+        double bytesPerOffset =
+                (double) segment.sizeBytes() / Math.max(1, log.endOfSegment(index) - segment.baseOffset());
+        if (index >= log.segments.count() - 2 && (log.logEndOffset() - offset) * bytesPerOffset <= TAIL_BYTES) {
+            return ColdRead.Age.TAIL;
+        }
+        return offset >= log.cached.writtenSince(log.environment.cacheClock().age())
+                ? ColdRead.Age.RECENT
+                : ColdRead.Age.HISTORY;
     }
 
     private long nextDamage(long offset) {
@@ -140,11 +164,33 @@ public final class ColdReads {
         return read.source().rewrites() == rewrites();
     }
 
-    /** True if the offset is in the log, and its records are probably not in memory. */
+    /** True if the offset is in the log, and its records are unchecked or not in memory. */
     private boolean isCold(long offset, int wanted) {
         return offset >= log.localStartOffset()
                 && offset < log.logEndOffset()
-                && !log.cached.has(offset, wanted, log.environment.cacheClock().age());
+                && (!log.cached.has(offset, wanted, log.environment.cacheClock().age()) || isEvicted(offset, wanted));
+    }
+
+    /** Asks the kernel, unless the records were in memory a moment ago. So readers at the log's end never ask. */
+    private boolean isEvicted(long offset, int wanted) {
+        long moment = log.environment.moment();
+        if (log.justUsed.has(offset, wanted, moment)
+                || !log.environment.disk().pages().canTell()) {
+            return false;
+        }
+        int index = log.segments.floor(offset);
+        try {
+            long toOffset = new SegmentPages(log.segments.get(index)).cachedUpTo(offset, wanted, AHEAD_BYTES_MAX);
+            if (toOffset > offset) {
+                log.justUsed.noteRead(offset, Math.min(toOffset, log.endOfSegment(index)), wanted, moment);
+                return false;
+            }
+        } catch (IOException | CorruptLogException refused) {
+            // The read meets the same error, and handles it.
+            return false;
+        }
+        log.cached.noteEvicted(offset);
+        return true;
     }
 
     /**
@@ -160,6 +206,7 @@ public final class ColdReads {
         }
         if (read.toOffset() > read.fromOffset()) {
             log.cached.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), clock.age());
+            log.justUsed.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), log.environment.moment());
         }
 
         return Math.min(read.goodBytes(), read.maxBytes());

@@ -7,6 +7,7 @@ import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentPages;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
@@ -210,6 +211,7 @@ public final class SegmentRepair {
         if (!batches.hasRemaining()) {
             return;
         }
+        int bytes = batches.remaining();
         written.write(new ByteBuffer[] {batches.duplicate()}, 1);
         for (BatchCursor cursor = new BatchCursor(batches); cursor.advance(); ) {
             RecordBatch header = LegacyMessage.headerOf(cursor.batch());
@@ -218,6 +220,7 @@ public final class SegmentRepair {
             producers.apply(written, header, position);
             writtenOffset = header.nextOffset();
         }
+        new SegmentPages(written).writebackOfLast(bytes).run();
         nextOffset = Math.max(nextOffset, writtenOffset);
     }
 

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 
 /**
  * Estimates which records of a log are in the page cache. A new age begins whenever a fixed number of bytes were
- * written or read ({@code CacheClock}). Records of the current and the previous age count as cached. If such a record
- * is not in the cache, the reading thread waits for the disk. If an older record is in the cache, it is read once more
+ * written or read ({@code CacheClock}). Records of the current and the previous age count as cached. Ages may also go by time.
+ * If an older record is in the cache, it is read once more
  * than needed, which is cheap. Owned by the log's thread.
  *
  * <pre>
@@ -81,6 +81,13 @@ public final class CachedOffsets {
         writtenBeforeFrom = endOffset;
     }
 
+    /** Forgets the reads that include this offset, since their pages are gone. */
+    public void noteEvicted(long offset) {
+        if (!stretches.isEmpty()) {
+            stretches.removeIf(stretch -> stretch.has(offset, 0));
+        }
+    }
+
     /** Notes that the records from {@code fromOffset} to the log's end were just written. */
     public void noteWritten(long fromOffset, long now) {
         if (now > age) {
@@ -141,7 +148,7 @@ public final class CachedOffsets {
     }
 
     /** All records from this offset on were written in this age or the last one. */
-    private long writtenSince(long now) {
+    public long writtenSince(long now) {
         if (now == age) {
             return writtenBeforeFrom;
         }

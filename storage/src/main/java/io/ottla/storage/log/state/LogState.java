@@ -70,7 +70,11 @@ public final class LogState {
     /** Tells if the data folder has space for more records. */
     public final SpaceGauge space;
 
+    /** The records that need no check, and are probably in memory. */
     public final CachedOffsets cached;
+
+    /** The records that were in memory a moment ago. Its ages are {@link LogEnvironment#moment}s. */
+    public final CachedOffsets justUsed;
 
     /** True if a reader has got records since the last write. It probably reads along. */
     private boolean wasRead;
@@ -108,6 +112,7 @@ public final class LogState {
                 logEndOffset);
         this.highWatermark = localStartOffset();
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
+        this.justUsed = new CachedOffsets(logEndOffset, environment.moment());
         this.changed = !files.unchanged();
         this.epochs = new LogEpochs(found.epochs(), changed);
         this.namesChanged = changed;

@@ -48,6 +48,7 @@ public final class SimulatedDisk implements Disk {
 
     private static final Fault NO_FAULT = (operation, path) -> Optional.empty();
 
+    private final SimulatedPages pages = new SimulatedPages();
     private final Random random;
     private final Folder root;
     private final Platform platform;
@@ -308,6 +309,11 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public SimulatedPages pages() {
+        return pages;
+    }
+
+    @Override
     public String volumeOf(Path folder) {
         return "simulated";
     }
@@ -350,6 +356,7 @@ public final class SimulatedDisk implements Disk {
     void beforeRead(Path path) throws IOException {
         checkAlive();
         strike(Operation.READ, path);
+        pages.noteRead(path);
     }
 
     long nowMs() {

@@ -47,7 +47,8 @@ public final class RealMachine implements Machine, Threads {
      * @param onFatal gets an exception that has ended a shard
      */
     public RealMachine(boolean watchesDisk, Consumer<Throwable> onFatal) {
-        this.disk = watchesDisk ? new WatchedDisk(FileDisk.forThisSystem()) : FileDisk.forThisSystem();
+        Disk files = FileDisk.withPageCache(SystemMemory::forHistory, this::steadyMs);
+        this.disk = watchesDisk ? new WatchedDisk(files) : files;
         this.onFatal = onFatal;
     }
 

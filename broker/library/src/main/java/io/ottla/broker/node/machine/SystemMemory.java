@@ -37,6 +37,11 @@ public final class SystemMemory {
         return forPageCache(lines(MACHINE), limits(lines(GROUPS), GROUP_TREES));
     }
 
+    /** Returns a third of the memory, in bytes: the part of the page cache that old records may take. */
+    static long forHistory() {
+        return forPageCache() / 3 * 2;
+    }
+
     /** The bytes above which the kernel ends this process; empty if its container or service has no limit. */
     public static OptionalLong processLimit() {
         return processLimit(lines(GROUPS), GROUP_TREES);

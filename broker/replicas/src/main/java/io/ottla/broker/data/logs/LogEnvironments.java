@@ -52,7 +52,9 @@ public final class LogEnvironments {
 
     /** An environment for the copy of a log that moves to another data folder. */
     LogEnvironment ofCopy() {
-        return create(OPEN_FILES_OF_A_COPY);
+        LogEnvironment environment = create(OPEN_FILES_OF_A_COPY);
+        environment.useWritebacks((partition, bytes, writeback) -> writeback.run());
+        return environment;
     }
 
     private LogEnvironment create(int openFilesMax) {

@@ -82,7 +82,7 @@ final class LogFolderOwner {
         this.recoverers = threads.recoverers();
         this.ledgers = ledgers;
         this.status = new FolderStatus(dirs, views, partitions, ledgers, offlineDirs, deleting.keySet());
-        this.deletions = new DeletionSteps(dirs.disk(), keeper, status::failed);
+        this.deletions = new DeletionSteps(dirs.disk(), partitions.jobs(), keeper, status::failed);
         this.sharedFolders = new SharedFolders(dirs, deleting::containsKey);
         this.checkpoints = new CheckpointWriter(dirs, keeper, status::failed);
         this.recovery = new StartupRecovery(dirs, views, partitions, threads, ledgers, new StartupRecovery.Owner() {

@@ -46,7 +46,7 @@ public final class ColdReadGate {
             return;
         }
         if (reader.waitsFor(maxBytes)) {
-            cold.begin();
+            cold.joinOrBegin();
         } else {
             reader.passOver(partition);
         }
@@ -85,7 +85,7 @@ public final class ColdReadGate {
             reader.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             return null;
         }
-        reads.ahead(startOffset, maxBytes, checkOf(partition)).ifPresent(next -> run(partition, next, later -> {}));
+        reads.ahead(startOffset, maxBytes, checkOf(partition)).ifPresent(next -> readAhead(partition, next, reader));
         serve(partition, startOffset, maxBytes, turn, reader);
         return null;
     }
@@ -144,8 +144,10 @@ public final class ColdReadGate {
      * calls {@code then} on the shard, unless the broker stops.
      */
     public void scrub(Partition partition, long startOffset, int maxBytes, BiConsumer<ColdRead, ShardTurn> then) {
-        ColdRead read = partition.log().coldReads().scrub(startOffset, maxBytes);
-        run(partition, read, turn -> then.accept(read, turn));
+        if (!open) {
+            ColdRead read = partition.log().coldReads().scrub(startOffset, maxBytes);
+            timed.runAside(partition, read, endOf(partition, read, turn -> then.accept(read, turn)));
+        }
     }
 
     /** Reads from the log's first read error on, and takes back what is sound. {@code then} learns if anything was. */
@@ -172,18 +174,29 @@ public final class ColdReadGate {
         }
     }
 
-    /** Runs a read that no reader waits for. */
-    private void run(Partition partition, ColdRead read, Consumer<ShardTurn> then) {
-        if (open) {
-            return;
+    private void readAhead(Partition partition, ColdRead read, PartitionReader reader) {
+        if (!open) {
+            timed.runAhead(partition, read, isPaced(partition, read, reader), endOf(partition, read, turn -> {}));
         }
+    }
+
+    /** True for background work. The groups of a coordinator wait while it loads its log. */
+    private static boolean isPaced(Partition partition, ColdRead read, PartitionReader reader) {
+        return !read.isOfTail()
+                && !reader.isUrgent(partition)
+                && !reader.isLeaderOf(partition)
+                && !InternalTopics.contains(partition.name().topic());
+    }
+
+    /** The message that ends a read that no reader waits for. */
+    private ShardMessage endOf(Partition partition, ColdRead read, Consumer<ShardTurn> then) {
         ColdReads reads = partition.log().coldReads();
-        timed.runAside(partition, read, turn -> {
+        return turn -> {
             if (isCurrent(partition, reads, read)) {
                 ended(partition, read, turn);
             }
             then.accept(turn);
-        });
+        };
     }
 
     /** False if the partition's log was closed, replaced or rewritten during the read. The result is then ignored. */
@@ -203,6 +216,7 @@ public final class ColdReadGate {
     /** Passes no more reads to other threads. Used when the broker stops: readers then block on the disk themselves. */
     void open() {
         open = true;
+        timed.stop();
     }
 
     /** Resumes a reader on the shard after its records were read from disk. */
@@ -213,6 +227,7 @@ public final class ColdReadGate {
         private final long startOffset;
         private final int maxBytes;
         private final PartitionReader reader;
+        private boolean hasBegun;
 
         private ReadElsewhere(
                 Partition partition, ColdRead read, long startOffset, int maxBytes, PartitionReader reader) {
@@ -224,8 +239,16 @@ public final class ColdReadGate {
             this.reader = reader;
         }
 
+        /** A reader that is faster than the disk catches up with its read ahead. It must not read the same again. */
+        void joinOrBegin() {
+            if (!isPaced(partition, read, reader) || !timed.joinAhead(partition, read, this)) {
+                begin();
+            }
+        }
+
         void begin() {
-            timed.runAwaited(partition, read, this);
+            hasBegun = true;
+            timed.runAwaited(partition, read, isPaced(partition, read, reader), this);
         }
 
         @Override
@@ -234,7 +257,7 @@ public final class ColdReadGate {
         }
 
         private void resume(Partition found, ShardTurn turn) {
-            if (!isCurrent(partition, reads, read)) {
+            if (!hasBegun || !isCurrent(partition, reads, read)) {
                 readAgain(found, startOffset, turn);
                 return;
             }

@@ -19,6 +19,11 @@ public interface DiskWork {
         return this;
     }
 
+    /** Further threads of a data folder, for old records. Urgent work then does not queue behind those. */
+    default DiskWork forHistory(Path dir) {
+        return forFolder(dir.resolve("history"));
+    }
+
     /** Runs {@code task} on the calling thread, and passes its outcome to {@code done}. */
     static void run(Runnable task, Consumer<Optional<Throwable>> done) {
         Optional<Throwable> failure = Optional.empty();

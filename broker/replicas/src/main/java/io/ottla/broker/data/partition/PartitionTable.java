@@ -53,6 +53,7 @@ public final class PartitionTable {
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
     private final RetentionSteps retention = new RetentionSteps(this);
+    private final WriteBehind writeBehind = new WriteBehind(this);
     private final PartitionWrites writes;
     private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
@@ -81,6 +82,7 @@ public final class PartitionTable {
         this.coldReads = new ColdReadGate(this, readers);
         this.flushes = new PartitionFlushes(this, disk);
         this.awaitedFlushes = new PartitionFlushes(this, disk);
+        environment.useWritebacks(writeBehind);
     }
 
     public Shard shard() {
@@ -373,6 +375,7 @@ public final class PartitionTable {
     /** Stops passing flushes and reads to background threads. */
     void stopFlushing() {
         writes.stop();
+        writeBehind.stop();
         flushes.stop();
         awaitedFlushes.stop();
         coldReads.open();

@@ -4,16 +4,26 @@ import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.read.ColdRead;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * Runs the cold reads of a shard on the threads of their data folders, and tells {@link FolderPaces} how long they take.
- * A read that goes on and on counts as one very slow read after the other. Owned by the shard.
+ * A read that goes on and on counts as one very slow read after the other. Reads of history first pass a
+ * {@link HistoryQueue}. Owned by the shard.
  */
 final class TimedReads {
     private static final long LOOK_EVERY_MS = 1_000;
+
+    /** The pace holds a client back for no longer, so that its request does not time out. */
+    private static final long PACED_MS_MAX = 4_000;
+
     private static final long NOT_YET = Long.MAX_VALUE;
 
     private final PartitionTable table;
@@ -23,26 +33,41 @@ final class TimedReads {
     /** The folders with a read that seems stuck. Other reads do not speak for them, since they may find cached pages. */
     private final Set<Path> stuckDirs = new HashSet<>();
 
+    private final Map<Path, HistoryQueue<Read>> queues = new LinkedHashMap<>();
+
+    /** The newest open read ahead of each partition. */
+    private final Map<Partition, Read> aheads = new HashMap<>();
+
     private boolean isLookDue;
 
     private final class Read {
         private final Partition partition;
         private final ColdRead work;
-        private final boolean isAwaited;
-        private final long askedMs = paces().nowMs();
+        private final ShardMessage ended;
+        private final List<ShardMessage> joined = new ArrayList<>();
+
+        /** Null unless the read is paced. */
+        private HistoryQueue<Read> queue;
+
+        private long awaitedSinceMs = NOT_YET;
         private volatile long beganMs = NOT_YET;
         private volatile long endedMs = NOT_YET;
         private long countedToMs = Long.MIN_VALUE;
 
-        Read(Partition partition, ColdRead work, boolean isAwaited) {
+        Read(Partition partition, ColdRead work, ShardMessage ended) {
             this.partition = partition;
             this.work = work;
-            this.isAwaited = isAwaited;
+            this.ended = ended;
         }
 
         void run() {
             beganMs = paces().nowMs();
             work.run();
+        }
+
+        /** A read ahead that a client has joined counts from its beginning. */
+        boolean holdsUpClientSince(long timeMs) {
+            return awaitedSinceMs != NOT_YET && Math.min(awaitedSinceMs, beganMs) <= timeMs;
         }
 
         long uncountedFromMs() {
@@ -65,30 +90,76 @@ final class TimedReads {
     }
 
     /** Runs a read that a client waits for. The shard then gets {@code ended}. */
-    void runAwaited(Partition partition, ColdRead work, ShardMessage ended) {
-        run(new Read(partition, work, true), ended);
+    void runAwaited(Partition partition, ColdRead work, boolean isPaced, ShardMessage ended) {
+        Read read = new Read(partition, work, ended);
+        read.awaitedSinceMs = paces().nowMs();
+        run(read, isPaced);
     }
 
-    /** Runs a read ahead, or one of the scrub. */
+    void runAhead(Partition partition, ColdRead work, boolean isPaced, ShardMessage ended) {
+        Read read = new Read(partition, work, ended);
+        aheads.put(partition, read);
+        run(read, isPaced);
+    }
+
+    /** Runs a read of a job, which keeps to the disk's pace by itself. */
     void runAside(Partition partition, ColdRead work, ShardMessage ended) {
-        run(new Read(partition, work, false), ended);
+        run(new Read(partition, work, ended), false);
     }
 
-    private void run(Read read, ShardMessage ended) {
+    /** Sends {@code ended} after the read ahead that may make {@code work} needless. Returns false if there is none. */
+    boolean joinAhead(Partition partition, ColdRead work, ShardMessage ended) {
+        Read ahead = aheads.get(partition);
+        if (ahead == null || !ahead.work.mayCover(work)) {
+            return false;
+        }
+        ahead.joined.add(ended);
+        ahead.awaitedSinceMs = Math.min(ahead.awaitedSinceMs, paces().nowMs());
+        if (ahead.queue != null) {
+            ahead.queue.promote(ahead);
+        }
+        return true;
+    }
+
+    /** Starts the reads that clients wait for, and drops the others that have not started. The threads end soon. */
+    void stop() {
+        queues.values().forEach(HistoryQueue::stop);
+    }
+
+    private void run(Read read, boolean isPaced) {
         open.add(read);
         if (!isLookDue) {
             isLookDue = true;
             table.shard().sendEvenIfFull(this::lookLater);
         }
-        threads.forFolder(FolderPaces.dirOf(read.partition)).submit(read::run, outcome -> {
+        Path dir = FolderPaces.dirOf(read.partition);
+        if (isPaced) {
+            read.queue = queues.computeIfAbsent(dir, this::newQueue);
+            read.queue.add(read, read.awaitedSinceMs != NOT_YET);
+        } else {
+            start(read, threads.forFolder(dir));
+        }
+    }
+
+    private HistoryQueue<Read> newQueue(Path dir) {
+        return new HistoryQueue<>(table.environment().jobs().shareOf(dir), due -> start(due, threads.forHistory(dir)));
+    }
+
+    private void start(Read read, DiskWork pool) {
+        pool.submit(read::run, outcome -> {
             read.endedMs = paces().nowMs();
-            table.shard().sendEvenIfFull(ended);
+            table.shard().sendEvenIfFull(read.ended);
             table.shard().sendEvenIfFull(turn -> noteEnded(read, turn));
         });
     }
 
     private void noteEnded(Read read, ShardTurn turn) {
         open.remove(read);
+        aheads.remove(read.partition, read);
+        read.joined.forEach(table.shard()::sendEvenIfFull);
+        if (read.queue != null) {
+            read.queue.ended(read.work.readBytes(), turn);
+        }
         if (!stuckDirs.contains(FolderPaces.dirOf(read.partition))) {
             read.count(read.work.readBytes(), read.endedMs, turn);
         }
@@ -109,7 +180,10 @@ final class TimedReads {
                     read.count(0, nowMs, turn);
                 }
             }
-            if (read.isAwaited && read.askedMs <= overdueMs && table.online(read.partition.name()) == read.partition) {
+            if (read.queue != null && read.awaitedSinceMs <= nowMs - PACED_MS_MAX) {
+                read.queue.start(read);
+            }
+            if (read.holdsUpClientSince(overdueMs) && table.online(read.partition.name()) == read.partition) {
                 paces().waits(read.partition, DiskUse.READ, turn);
             }
         }

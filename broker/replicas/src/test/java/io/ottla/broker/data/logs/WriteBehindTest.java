@@ -1,0 +1,61 @@
+package io.ottla.broker.data.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Only the records of a replica that catches up are written back early. Its shard has 64 MiB of page cache. */
+class WriteBehindTest {
+    private static final int MIB = 1 << 20;
+
+    private final SimulatedBroker broker = SimulatedBroker.start(16);
+
+    private Partition copy12Mib(List<Integer> isr) {
+        Uuid id = broker.createTopic("topic", 1);
+        broker.apply(new PartitionChangeRecord()
+                .topicId(id)
+                .partitionId(0)
+                .replicas(List.of(1, 2))
+                .isr(isr)
+                .leader(isr.getFirst()));
+        broker.publishWithoutSettling();
+        broker.settle();
+        Partition partition = broker.partition("topic", 0);
+        for (int offset = 0; offset < 12; offset++) {
+            ByteBuffer batch = new BatchBuilder()
+                    .baseOffset(offset)
+                    .leaderEpoch(1)
+                    .append(broker.nowMs(), null, new byte[MIB])
+                    .build();
+            partition.log().stage(batch, AppendOrigin.REPLICATION, 1, broker.nowMs());
+            partition.log().write();
+        }
+        return partition;
+    }
+
+    @Test
+    void aCopyIsWrittenBackElsewhereAndPausesWhileTheDiskLags() {
+        Partition partition = copy12Mib(List.of(2));
+
+        assertThat(broker.disk.pages().writtenHistoryBytes()).isZero();
+        assertThat(partition.log().share().spend(MIB)).isPositive();
+        broker.settle();
+        assertThat(broker.disk.pages().writtenHistoryBytes()).isEqualTo(12 * MIB);
+    }
+
+    @Test
+    void freshRecordsAreLeftToTheKernel() {
+        Partition partition = copy12Mib(List.of(1, 2));
+
+        assertThat(partition.log().share().spend(MIB)).isZero();
+        broker.settle();
+        assertThat(broker.disk.pages().writtenHistoryBytes()).isZero();
+    }
+}

@@ -1,0 +1,79 @@
+package io.ottla.storage.disk;
+
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps history within a share of Linux's page cache. The kernel alone would prefer it to fresh records, since it is
+ * read twice: to check it, and to send it. The oldest chunk goes first, so a second reader still finds the newer ones.
+ * Nothing native is loaded before the first use.
+ */
+final class LinuxPageCache implements PageCache {
+    /** Limits the heap to a few megabytes. */
+    private static final int CHUNKS_MAX = 16_384;
+
+    private final LongSupplier historyBytesMax;
+    private final LongSupplier steadyMs;
+    private final Queue<Chunk> history = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger chunks = new AtomicInteger();
+
+    /** 0 before the first chunk. */
+    private volatile int chunksMax;
+
+    private record Chunk(Path file, long position, long usedMs) {}
+
+    LinuxPageCache(LongSupplier historyBytesMax, LongSupplier steadyMs) {
+        this.historyBytesMax = historyBytesMax;
+        this.steadyMs = steadyMs;
+    }
+
+    @Override
+    public boolean canTell() {
+        return true;
+    }
+
+    @Override
+    public boolean lacks(Path file, long from, long to) {
+        return from < to && MappedPages.lacks(file, from, to);
+    }
+
+    @Override
+    public void wroteHistory(Path file, long from, long to) {
+        if (PageCache.completesChunk(from, to)) {
+            PageAdvice.startWriteback(file, startOfChunk(from), startOfChunk(to) - startOfChunk(from));
+            readHistory(file, from, to);
+        }
+    }
+
+    @Override
+    public void readHistory(Path file, long from, long to) {
+        for (long position = startOfChunk(from); position < startOfChunk(to); position += CHUNK_BYTES) {
+            history.add(new Chunk(file, position, steadyMs.getAsLong()));
+            chunks.incrementAndGet();
+            // Two for one, so that an excess shrinks and no call takes long.
+            evictOneIfDue();
+            evictOneIfDue();
+        }
+    }
+
+    private void evictOneIfDue() {
+        if (chunksMax == 0) {
+            chunksMax = Math.clamp(historyBytesMax.getAsLong() / CHUNK_BYTES, 1, CHUNKS_MAX);
+        }
+        Chunk oldest = history.peek();
+        if (chunks.get() > chunksMax
+                && oldest != null
+                && steadyMs.getAsLong() - oldest.usedMs() >= TRUSTED_MS
+                && history.remove(oldest)) {
+            chunks.decrementAndGet();
+            PageAdvice.evict(oldest.file(), oldest.position(), CHUNK_BYTES);
+        }
+    }
+
+    private static long startOfChunk(long position) {
+        return position - position % CHUNK_BYTES;
+    }
+}

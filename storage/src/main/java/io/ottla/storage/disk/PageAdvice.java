@@ -1,0 +1,79 @@
+package io.ottla.storage.disk;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives Linux advice about the pages of a file. It does nothing unless native access is enabled, so an embedded broker
+ * causes no warning. No call waits for a writeback: that would take its error away from a later {@link Fsync}.
+ */
+final class PageAdvice {
+    // The values of amd64 and aarch64.
+    private static final int O_RDONLY_CLOEXEC = 0x80000;
+    private static final int POSIX_FADV_DONTNEED = 4;
+    private static final int SYNC_FILE_RANGE_WRITE = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageAdvice.class);
+    private static final Optional<PageAdvice> LINKED = link();
+
+    private final Method newArena;
+    private final Method newString;
+    private final MethodHandle open;
+    private final MethodHandle close;
+    private final MethodHandle fadvise;
+    private final MethodHandle syncRange;
+
+    private PageAdvice() throws ReflectiveOperationException {
+        newArena = Foreign.method("Arena", "ofConfined");
+        newString = Foreign.method(
+                "Arena", Runtime.version().feature() == 21 ? "allocateUtf8String" : "allocateFrom", String.class);
+        open = Foreign.function("open", "ADDRESS", "JAVA_INT");
+        close = Foreign.function("close", "JAVA_INT");
+        fadvise = Foreign.function("posix_fadvise", "JAVA_INT", "JAVA_LONG", "JAVA_LONG", "JAVA_INT");
+        syncRange = Foreign.function("sync_file_range", "JAVA_INT", "JAVA_LONG", "JAVA_LONG", "JAVA_INT");
+    }
+
+    private static Optional<PageAdvice> link() {
+        try {
+            boolean isAllowed =
+                    (boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(PageAdvice.class.getModule());
+            return isAllowed && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
+                    ? Optional.of(new PageAdvice())
+                    : Optional.empty();
+        } catch (ReflectiveOperationException | LinkageError missing) {
+            LOG.debug("This Java cannot advise the page cache", missing);
+            return Optional.empty();
+        }
+    }
+
+    /** Evicts the clean pages of a range. Dirty ones stay. */
+    static void evict(Path file, long position, long bytes) {
+        LINKED.ifPresent(linux -> linux.call(linux.fadvise, file, position, bytes, POSIX_FADV_DONTNEED));
+    }
+
+    /** Waits only while the disk's queue is full. */
+    static void startWriteback(Path file, long position, long bytes) {
+        LINKED.ifPresent(linux -> linux.call(linux.syncRange, file, position, bytes, SYNC_FILE_RANGE_WRITE));
+    }
+
+    /** Opens the file anew, since Java does not tell a channel's descriptor. The file may be gone by now. */
+    private void call(MethodHandle function, Path file, long position, long bytes, int flag) {
+        try (AutoCloseable arena = (AutoCloseable) newArena.invoke(null)) {
+            int descriptor = (int) open.invoke(newString.invoke(arena, file.toString()), O_RDONLY_CLOEXEC);
+            if (descriptor >= 0) {
+                try {
+                    function.invoke(descriptor, position, bytes, flag);
+                } finally {
+                    close.invoke(descriptor);
+                }
+            }
+        } catch (Throwable refused) {
+            LOG.debug("Could not advise the page cache about {}", file, refused);
+        }
+    }
+}

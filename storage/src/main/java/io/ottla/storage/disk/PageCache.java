@@ -1,0 +1,38 @@
+package io.ottla.storage.disk;
+
+import java.nio.file.Path;
+
+/**
+ * The kernel's cache of files. <em>History</em> is what a replay, a rebuild, a compaction or a scrub reads or writes.
+ * No call fails, and none changes what a file holds. Any thread may call it. Ranges exclude their ends.
+ */
+public interface PageCache {
+    /** A cache that tells nothing and takes no advice. */
+    PageCache UNKNOWN = new PageCache() {};
+
+    /** History is handled in chunks of this size, each when a range reaches its end. Linux has pages that large. */
+    int CHUNK_BYTES = 2 << 20;
+
+    /** For up to so long after their use, pages count as cached without a question, and so are not evicted. */
+    long TRUSTED_MS = 2_000;
+
+    static boolean completesChunk(long from, long to) {
+        return from / CHUNK_BYTES < to / CHUNK_BYTES;
+    }
+
+    /** False if {@link #lacks} never finds anything. */
+    default boolean canTell() {
+        return false;
+    }
+
+    /** True if a read of this range would have to wait for the disk. Takes microseconds. */
+    default boolean lacks(Path file, long from, long to) {
+        return false;
+    }
+
+    /** Notes pages that are evicted once history has more than its share of the memory. May wait for the disk. */
+    default void readHistory(Path file, long from, long to) {}
+
+    /** Like {@link #readHistory}, and starts to write the pages back. That does not make them durable. */
+    default void wroteHistory(Path file, long from, long to) {}
+}

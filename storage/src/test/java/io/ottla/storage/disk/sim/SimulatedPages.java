@@ -1,0 +1,55 @@
+package io.ottla.storage.disk.sim;
+
+import io.ottla.storage.disk.PageCache;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+
+/** A page cache that holds everything but the files that a test has evicted. Any read brings a whole file back. */
+public final class SimulatedPages implements PageCache {
+    private final Set<Path> evicted = new HashSet<>();
+    private int questions;
+    private long readHistoryBytes;
+    private long writtenHistoryBytes;
+
+    public void evict(Path file) {
+        evicted.add(file);
+    }
+
+    void noteRead(Path file) {
+        evicted.remove(file);
+    }
+
+    public int questions() {
+        return questions;
+    }
+
+    public long readHistoryBytes() {
+        return readHistoryBytes;
+    }
+
+    public long writtenHistoryBytes() {
+        return writtenHistoryBytes;
+    }
+
+    @Override
+    public boolean canTell() {
+        return true;
+    }
+
+    @Override
+    public boolean lacks(Path file, long from, long to) {
+        questions++;
+        return from < to && evicted.contains(file);
+    }
+
+    @Override
+    public void readHistory(Path file, long from, long to) {
+        readHistoryBytes += to - from;
+    }
+
+    @Override
+    public void wroteHistory(Path file, long from, long to) {
+        writtenHistoryBytes += (to / CHUNK_BYTES - from / CHUNK_BYTES) * CHUNK_BYTES;
+    }
+}
