@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.config.BackupPlace;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -61,6 +62,8 @@ final class BackupOptions {
                                 "A regular expression for whole names of topics, such as 'orders.*'; all by default.")
                         .build())
                 .addOption(exclusion())
+                .addOption(MirrorProgram.acceptance(
+                        "The gaps that are intended, and need no warning; separated by commas."))
                 .addOption(duration(EVERY, "Goes on running, and adds a point this often, such as 5m."))
                 .addOption(duration(
                         KEEP_WITHIN,
@@ -116,6 +119,8 @@ final class BackupOptions {
                         .build())
                 .addOption(flag(nameOf(Wish.Option.ACLS), "Also adds the ACLs; with --topic, those of these topics."))
                 .addOption(flag(nameOf(Wish.Option.QUOTAS), "Also adds the quotas."))
+                .addOption(
+                        MirrorProgram.acceptance("What may stay behind, as a refusal names it; separated by commas."))
                 .addOption(flag(
                         nameOf(Wish.Option.ACCEPT_INCOMPLETE),
                         "Also takes a point that lacks records of these topics, and leaves out damaged records."))
@@ -204,7 +209,10 @@ final class BackupOptions {
             throw wrong(parsed, FULL + " is for a single run, without " + EVERY);
         }
         return new Backup.Order(
-                matching(parsed, TOPICS, ".*").and(matching(parsed, EXCLUDE, "").negate()),
+                new Selection(
+                        Pattern.compile(parsed.matchedOptionValue(TOPICS, ".*")),
+                        Pattern.compile(parsed.matchedOptionValue(EXCLUDE, "")),
+                        MirrorProgram.accepted(parsed)),
                 parsed.matchedOptionValue(FULL, false),
                 number(parsed, THROTTLE).orElse(Long.MAX_VALUE),
                 number(parsed, KEEP_WITHIN),
@@ -216,7 +224,12 @@ final class BackupOptions {
     static Wish wish(ParseResult parsed) {
         Set<Wish.Option> options = EnumSet.allOf(Wish.Option.class);
         options.removeIf(option -> !parsed.matchedOptionValue(nameOf(option), false));
-        return new Wish(topics(parsed), matching(parsed, EXCLUDE, ""), number(parsed, TO_DATETIME), options);
+        return new Wish(
+                topics(parsed),
+                matching(parsed, EXCLUDE, ""),
+                number(parsed, TO_DATETIME),
+                options,
+                MirrorProgram.accepted(parsed));
     }
 
     private static Map<String, String> topics(ParseResult parsed) {

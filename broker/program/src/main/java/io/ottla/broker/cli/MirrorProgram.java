@@ -153,13 +153,7 @@ final class MirrorProgram extends ClientCommand {
                         .type(Long.class)
                         .converters(MirrorProgram::seconds)
                         .build())
-                .addOption(CommandLineModel.option(
-                                ACCEPT, "NAME", "What may stay behind, as a refusal names it; separated by commas.")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .splitRegex(",")
-                        .converters(MirrorProgram::nameOfGap)
-                        .build())
+                .addOption(acceptance("What may stay behind, as a refusal names it; separated by commas."))
                 .addOption(flag(DRY_RUN, "Only lists what has arrived and what is missing."))
                 .addOption(flag(NOW, "After a disaster: does not wait, and says what is lost."))
                 .addOption(
@@ -200,6 +194,20 @@ final class MirrorProgram extends ClientCommand {
         }
     }
 
+    /** The option that takes the names of gaps. */
+    static OptionSpec acceptance(String description) {
+        return CommandLineModel.option(ACCEPT, "NAME", description)
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .splitRegex(",")
+                .converters(MirrorProgram::nameOfGap)
+                .build();
+    }
+
+    static Set<String> accepted(ParseResult parsed) {
+        return Set.copyOf(parsed.matchedOptionValue(ACCEPT, List.<String>of()));
+    }
+
     private static String nameOfGap(String text) {
         if (Gap.Kind.in(text.strip()).isEmpty()) {
             throw new TypeConversionException(
@@ -232,7 +240,7 @@ final class MirrorProgram extends ClientCommand {
                 case "start" -> start(new MirrorStart(cluster, source.orElseThrow(), say), parsed);
                 case "reverse" -> reverse(new MirrorReverse(cluster, source.orElseThrow(), say), parsed);
                 case "promote" -> {
-                    Set<String> accepted = Set.copyOf(parsed.matchedOptionValue(ACCEPT, List.<String>of()));
+                    Set<String> accepted = accepted(parsed);
                     var order = new Promotion.Order(source.orElseThrow(), topics(parsed), accepted);
                     promote(new Promotion(cluster, order, say), parsed);
                 }

@@ -30,6 +30,7 @@ import picocli.CommandLine.ParseResult;
 final class RestoreProgram extends ClientCommand {
 
     private static final String TOPIC = "--topic";
+    private static final String DRY_RUN = "--dry-run";
     private static final String TAKE_OVER = "--take-over";
 
     private final Map<String, String> variables;
@@ -59,6 +60,11 @@ final class RestoreProgram extends ClientCommand {
         addOptions(restore);
         BucketOptions.addTo(restore);
         restore.addOption(output.jsonOption());
+        restore.addOption(
+                MirrorProgram.acceptance("What may stay behind, as a refusal names it; separated by commas."));
+        restore.addOption(OptionSpec.builder(DRY_RUN)
+                .description("Only checks, and lists the topics.")
+                .build());
         return restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
@@ -107,7 +113,11 @@ final class RestoreProgram extends ClientCommand {
             }
             Restore restore = new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say);
             try {
-                return restore.run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
+                return restore.run(new Restore.Order(
+                        topics,
+                        parsed.matchedOptionValue(TAKE_OVER, false),
+                        parsed.matchedOptionValue(DRY_RUN, false),
+                        MirrorProgram.accepted(parsed)));
             } finally {
                 restored.addAll(restore.restoredTopics());
             }

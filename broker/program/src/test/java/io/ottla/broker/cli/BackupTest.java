@@ -64,7 +64,7 @@ class BackupTest {
         assertThat(site.admin.listTopics().names().get()).containsExactly("other");
         assertThat(backup.succeed("restore", "--topic", "orders"))
                 .contains("Skipping 1 newer point", "Restored orders")
-                .contains("Retention is extended by the age of the point, so that old records do not expire at once."
+                .contains("Retention is extended, so that old records do not expire at once."
                         + " The original retention.ms was 604800000 for: orders.");
 
         assertThat(site.send("orders", "e")).isEqualTo(4);

@@ -48,9 +48,9 @@ class BackupUpkeepTest {
 
     @Test
     void aHistoryThatWasRemovedAtOnceCanBeBroughtBack() throws Exception {
+        site.create("other", Map.of());
         savePoints(4);
         backup.delete("orders");
-        site.create("other", Map.of());
         savePoints(1);
 
         assertThat(past.create("--keep-within=7m").out()).contains("Warning", "7 minutes", "ottla backup undelete");

@@ -76,7 +76,7 @@ class CordonedBrokerTest {
         new RestoreProgram(Map.of(), out, out)
                 .run("restore", "--bootstrap-server=" + cluster.bootstrapServers(), "--config=" + config);
 
-        assertThat(bytes.toString(UTF_8)).contains("Created with 1 partition and 1 replica", "--replicas 2");
+        assertThat(bytes.toString(UTF_8)).contains("with 1 partition and 1 replica", "--replicas 2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
+import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,14 @@ class DisturbedBackupTest {
             Outline was = old.outline();
             long timeMs = was.timeMs() - days * DAY_MS;
             var outline = new Outline(
-                    timeMs, Overrun.NONE, was.topicIds(), was.partitions(), was.indexes(), List.of(), List.of());
+                    timeMs,
+                    Overrun.NONE,
+                    was.topicIds(),
+                    was.partitions(),
+                    was.indexes(),
+                    List.of(),
+                    List.of(),
+                    SavedStock.NONE);
             Files.delete(file);
             Files.write(
                     backup.folder.resolve(new RunId(timeMs, 0).pointKey()),
@@ -240,7 +248,7 @@ class DisturbedBackupTest {
     void aRepeatedRestoreNamesItsPointAfterALaterBackup() throws Exception {
         backup.delete("orders");
         deny(ResourceType.GROUP, "billing", AclOperation.READ);
-        assertThat(backup.fail("restore")).contains("billing is not restored");
+        backup.succeed("restore", "--accept", "group:billing");
         allowAll();
         backup.succeed("create");
 

@@ -7,6 +7,7 @@ import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.upkeep.Validation;
@@ -76,7 +77,7 @@ class FullBackupStoreTest {
         clock.sleep(2 * DAY_MS);
         disk.setTime(clock.nowMs());
         var order =
-                new Backup.Order(any -> true, true, Long.MAX_VALUE, Optional.of(keptDays * DAY_MS), Optional.empty());
+                new Backup.Order(Selection.ALL, true, Long.MAX_VALUE, Optional.of(keptDays * DAY_MS), Optional.empty());
         var servers = List.of(
                 new PeerAddress("127.0.0.1", site.broker.endpoints().getFirst().port()));
         try (var brokers = new CommandClient(new Connector(ClientSecurity.NONE), servers)) {

@@ -280,11 +280,10 @@ class RestoreTest {
                 consumer.poll(Duration.ofMillis(20));
             }
 
-            var result = fresh.restore();
-
-            assertThat(result.out()).contains("lacks its settings", "Group late: restored 1 offset");
-            assertThat(result.err())
-                    .contains("lacks the offsets 1 to 1 of orders-0", "early is not restored: it has members");
+            var result = fresh.restore("--accept", "group:early");
+            assertThat(result.out())
+                    .contains("lacks its settings", "Group late: restored 1 offset", "early has members");
+            assertThat(result.err()).contains("lacks the offsets 1 to 1 of orders-0");
         }
         assertThat(fresh.ownConfigs("orders")).contains("retention.ms=-1");
     }

@@ -164,7 +164,7 @@ final class Ownership {
                 + tiering.settings().store()
                 + " belongs to the cluster " + LogText.printable(owner)
                 + ". Give this cluster its own rsm.config.key.prefix. If the other"
-                + " cluster is gone, run 'ottla remote restore --take-over'";
+                + " cluster is gone, run 'ottla remote restore --take-over' with a broker's --config";
     }
 
     private void failed(Throwable failure, ShardTurn turn) {

@@ -106,7 +106,8 @@ final class Sweeper implements ImageListener {
         if (!unknown.isEmpty()) {
             LOG.warn(
                     "Tiered storage keeps the objects of topics that this cluster does not know: {}. 'ottla remote restore"
-                            + " --topic' brings them back. If you then delete the topics, their objects leave {}",
+                            + " --topic' brings them back where their names are free."
+                            + " If you then delete the topics, their objects leave {}",
                     String.join(", ", unknown),
                     tiering.settings().store());
         }

@@ -33,8 +33,8 @@ public sealed interface Adjustment {
                                 : "")
                         + "The former default " + kept.key() + "=" + kept.value() + " is set";
             case RetentionRaised raised ->
-                "Retention is extended by the age of the point, so that old records do not expire at once. "
-                        + "The original retention.ms was " + raised.fromMs();
+                "Retention is extended, so that old records do not expire at once. " + "The original retention.ms was "
+                        + raised.fromMs();
         };
     }
 }

@@ -20,7 +20,8 @@ public record Outline(
         int partitions,
         List<Index> indexes,
         List<String> incompleteTopics,
-        List<String> problems) {
+        List<String> problems,
+        SavedStock stock) {
     /** Stands among the incomplete topics if the groups could not be read. */
     public static final String GROUPS = "__consumer_offsets";
 
@@ -51,7 +52,8 @@ public record Outline(
                 .put("partitions", partitions)
                 .put("indexes", indexes, Index::toJson)
                 .putTexts("incompleteTopics", incompleteTopics)
-                .putTexts("problems", problems);
+                .putTexts("problems", problems)
+                .put("stock", stock.toJson());
     }
 
     static Outline of(JsonFields json) {
@@ -62,6 +64,7 @@ public record Outline(
                 json.integer("partitions"),
                 JsonLines.list(json, "indexes", Index::of),
                 JsonLines.texts(json, "incompleteTopics"),
-                JsonLines.texts(json, "problems"));
+                JsonLines.texts(json, "problems"),
+                json.has("stock") ? SavedStock.of(json.object("stock")) : SavedStock.NONE);
     }
 }

@@ -33,7 +33,7 @@ public record Point(
         List<SavedGroup> groups) {
     /** The state from which a first run goes on. */
     public static Point empty(long timeMs) {
-        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, List.of(), List.of(), List.of());
+        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, List.of(), List.of(), List.of(), SavedStock.NONE);
         return new Point(outline, 0, timeMs, SavedAccess.UNKNOWN, List.of(), List.of());
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.broker.backup.format;
 
 import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
@@ -8,9 +9,17 @@ import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** @param offsets each has both the name and the id of its topic */
 public record SavedGroup(String id, boolean isShare, List<GroupOffsets.Offset> offsets, Map<String, String> settings) {
+    /** The topic for dead letters of each group that has one. */
+    public static Map<String, String> deadLetterTopicsOf(List<SavedGroup> groups) {
+        Map<String, String> topics = new TreeMap<>();
+        groups.forEach(group -> topics.compute(group.id, (id, none) -> group.settings.get(ReadingGroup.DEAD_LETTERS)));
+        return topics;
+    }
+
     JsonObject toJson() {
         return new JsonObject()
                 .put("group", id)

@@ -29,11 +29,17 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
             throw new LastingException(
                     "the point lacks the ACLs or quotas that you ask for, since its cluster did not tell them");
         }
+        if (wish.has(Wish.Option.ACLS) && !acls.isEmpty()) {
+            job.insist(() -> LastingException.check("create ACLs", Acls.all(brokers)));
+        }
+        if (wish.has(Wish.Option.QUOTAS) && !quotas.isEmpty()) {
+            job.insist(() -> add(quotas, true));
+        }
         restore(
                 Wish.Option.QUOTAS,
                 wish.topics().isEmpty() || wish.has(Wish.Option.QUOTAS) ? quotas.size() : 0,
                 "quota",
-                () -> add(quotas));
+                () -> add(quotas, false));
         restore(Wish.Option.ACLS, acls.size(), "ACL", () -> {
             for (Reply<Void> reply : Acls.create(brokers, acls)) {
                 LastingException.check("create ACLs", reply);
@@ -81,12 +87,12 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
                 : List.of(topic, Acl.WILDCARD).contains(acl.resourceName());
     }
 
-    private void add(List<Quotas.Change> quotas) throws IOException {
+    private void add(List<Quotas.Change> quotas, boolean validateOnly) throws IOException {
         var present = LastingException.check("read the quotas", Quotas.all(brokers));
         List<Quotas.Change> lacking = quotas.stream()
                 .filter(quota -> !present.containsKey(quota.entity()))
                 .toList();
-        for (Reply<Void> reply : Quotas.change(brokers, lacking, false).values()) {
+        for (Reply<Void> reply : Quotas.change(brokers, lacking, validateOnly).values()) {
             LastingException.check("set quotas", reply);
         }
     }

@@ -13,6 +13,7 @@ import io.ottla.broker.transfer.Adjustment;
 import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.TargetWriter;
+import io.ottla.broker.transfer.stock.TimeToRead;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.configdef.TopicMirror;
@@ -100,9 +101,8 @@ final class Creation {
     }
 
     private static Optional<String> raisedRetention(TopicFacts facts, long byMs) {
-        long retentionMs = Long.parseLong(facts.valueOf(RETENTION, "-1"));
-        return facts.hasCleanupPolicy("delete") && retentionMs >= 0 && retentionMs < Long.MAX_VALUE - byMs
-                ? Optional.of(Long.toString(retentionMs + byMs))
+        return facts.hasCleanupPolicy("delete")
+                ? TimeToRead.retentionMs(facts.valueOf(RETENTION, "-1"), byMs)
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -33,12 +34,27 @@ record Namesakes(BackupStore store, Wish wish) {
                     .filter(key -> chosen.timeMs() - RunId.timeMsOf(key) <= RECENT_MS)
                     .toList();
             find(chosen, recent).forEach(found -> store.job().say("This restores the newer topic: " + found + "."));
+            tellGone(chosen, earlier.subList(0, Math.min(earlier.size(), recent.size() + 1)));
             return;
         }
         List<String> found = find(chosen, earlier);
         if (!found.isEmpty()) {
             throw new LastingException(
                     String.join("; ", found) + ". For the newer one, use --to-datetime " + Shown.time(chosen.timeMs()));
+        }
+    }
+
+    /** Compares with the point before, and with that of a day earlier. */
+    private void tellGone(Outline chosen, List<String> earlier) throws IOException, InterruptedException {
+        Set<String> gone = new TreeSet<>();
+        for (String key : earlier.size() > 2 ? List.of(earlier.getFirst(), earlier.getLast()) : earlier) {
+            gone.addAll(idsIn(key).keySet());
+        }
+        gone.removeIf(wish.isExcluded().or(chosen.topicIds()::containsKey));
+        if (!gone.isEmpty()) {
+            store.job()
+                    .say("Only earlier points have these topics, and --topic brings them back: " + Names.shown(gone)
+                            + ".");
         }
     }
 

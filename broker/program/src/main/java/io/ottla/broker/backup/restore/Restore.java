@@ -1,6 +1,7 @@
 package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
@@ -12,6 +13,8 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.json.JsonObject;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup restore}. It changes nothing unless the cluster can take all wanted topics. */
@@ -32,13 +36,14 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
     private static final int RECORDS_OF_REQUEST_MAX = 5_000;
 
     /** @param restored the topics that take records now; after a dry run, those that would */
-    public record Result(long pointMs, List<String> restored, long bytes) {
+    public record Result(long pointMs, List<String> restored, long bytes, List<Gap> gaps) {
         public JsonObject toJson() {
             return new JsonObject()
                     .put("time", Shown.time(pointMs))
                     .put("timeMs", pointMs)
                     .putTexts("restored", restored)
-                    .put("bytes", bytes);
+                    .put("bytes", bytes)
+                    .put("missing", gaps, Gap::toJson);
         }
     }
 
@@ -57,6 +62,8 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                 + Words.span(Math.max(0, job().clock().nowMs() - pointMs)) + " old.");
         point.outline().problems().forEach(problem -> job().say("It is INCOMPLETE: " + problem));
         Map<String, SavedTopic> chosen = chosenIn(point);
+        var stocktaking = new RestoreStock(brokers, wish, point, chosen);
+        stocktaking.checkFormerTopics(job()::say);
         Creation creation = new Creation(brokers, job(), clusterId, pointMs);
         List<Target> targets = begunAmong(chosen, live, creation);
         new Damage(store, wish).check(point, chosen, targets);
@@ -66,17 +73,19 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
             plans.add(job().ask(() -> creation.plan(name, chosen.get(name))));
             job().progress(() -> "checked " + plans.size() + " of " + chosen.size() + " topics");
         }
+        TargetStock stock = job().ask(() -> stocktaking.take(targets));
+        stock.settle(wish.accepted(), job()::say);
         creation.tellDepartures();
         new AccessReturn(brokers, job(), wish).run(point.access());
         if (wish.has(Wish.Option.DRY_RUN)) {
             chosen.forEach((name, saved) -> job().say("Would restore " + describe(name, saved) + "."));
-            return new Result(pointMs, List.copyOf(chosen.keySet()), 0);
+            return new Result(pointMs, List.copyOf(chosen.keySet()), 0, stock.gaps());
         }
         for (Creation.Plan plan : plans) {
             targets.add(job().ask(() -> creation.create(plan)));
             job().progress(() -> "created " + targets.size() + " of " + chosen.size() + " topics");
         }
-        return fill(targets, point, creation);
+        return fill(targets, point, creation, stock);
     }
 
     private Job job() {
@@ -122,16 +131,27 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                 + Words.some(saved.logs().size(), "partition");
     }
 
-    private Result fill(List<Target> targets, Point point, Creation creation) throws IOException, InterruptedException {
+    private Result fill(List<Target> targets, Point point, Creation creation, TargetStock stock)
+            throws IOException, InterruptedException {
         Replay replay = new Replay(
                 store,
                 brokers,
                 targets.stream().filter(topic -> !topic.isFinished()).toList(),
                 wish);
-        Set<String> failed = replay.run(point.outline().indexes());
-        List<Target> whole =
-                targets.stream().filter(topic -> !failed.contains(topic.name())).toList();
-        new GroupReturn(brokers, job(), whole).run(point.groups(), wish.topics().isEmpty());
+        Set<String> failed = new TreeSet<>(replay.run(point.outline().indexes()));
+        List<Target> whole = new ArrayList<>(targets);
+        whole.removeIf(topic -> failed.contains(topic.name()));
+        Set<String> leftGroups = stock.leftGroups();
+        List<SavedGroup> groups = point.groups().stream()
+                .filter(group -> !leftGroups.contains(group.id()))
+                .toList();
+        // Once a topic is open, a repetition keeps the offsets to which its consumers have jumped.
+        Set<String> withoutOffsets =
+                new GroupReturn(brokers, job(), whole).run(groups, wish.topics().isEmpty());
+        whole.stream()
+                .filter(topic -> !topic.isFinished() && withoutOffsets.contains(topic.name()))
+                .forEach(topic -> failed.add(topic.name()));
+        whole.removeIf(topic -> failed.contains(topic.name()));
         List<Target> unfinished =
                 whole.stream().filter(topic -> !topic.isFinished()).toList();
         for (List<Target> some : Parts.ofWeight(
@@ -149,7 +169,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                     + ". Repeat the command, or delete them and choose another point");
         }
         return new Result(
-                point.outline().timeMs(), whole.stream().map(Target::name).toList(), replay.bytes());
+                point.outline().timeMs(), whole.stream().map(Target::name).toList(), replay.bytes(), stock.gaps());
     }
 
     private void promote(List<Target> topics, Creation creation) throws IOException {

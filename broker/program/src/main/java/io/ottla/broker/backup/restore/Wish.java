@@ -12,9 +12,14 @@ import java.util.function.Predicate;
  *
  * @param topics the name in the backup for each name in the cluster; empty for all topics
  * @param untilMs the latest time that the point may have
+ * @param accepted the gaps that do not stop the restore
  */
 public record Wish(
-        Map<String, String> topics, Predicate<String> isExcluded, Optional<Long> untilMs, Set<Option> options) {
+        Map<String, String> topics,
+        Predicate<String> isExcluded,
+        Optional<Long> untilMs,
+        Set<Option> options,
+        Set<String> accepted) {
     public enum Option {
         ACLS,
         QUOTAS,

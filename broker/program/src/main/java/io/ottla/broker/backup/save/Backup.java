@@ -4,6 +4,7 @@ import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.format.SavedAccess;
+import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
@@ -24,6 +25,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.transfer.TargetWriter;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
@@ -32,11 +34,12 @@ import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup create}. The point is incomplete if the job has problems by then. */
@@ -48,14 +51,14 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
      * @param maxAgeMs the age of the point from which the cluster warns. Empty keeps the last run's limit
      */
     public record Order(
-            Predicate<String> topics,
+            Selection selection,
             boolean isFull,
             long bytesPerSecond,
             Optional<Long> keepWithinMs,
             Optional<Long> maxAgeMs) {
         /** All topics, without limits. */
         public static final Order ALL =
-                new Order(any -> true, false, Long.MAX_VALUE, Optional.empty(), Optional.empty());
+                new Order(Selection.ALL, false, Long.MAX_VALUE, Optional.empty(), Optional.empty());
     }
 
     /** @param missedOffsets those that the cluster deleted before a run saved them */
@@ -69,7 +72,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                     .put("topics", point.topicIds().size())
                     .put("partitions", point.partitions())
                     .put("copiedBytes", copiedBytes)
-                    .put("missedOffsets", missedOffsets);
+                    .put("missedOffsets", missedOffsets)
+                    .put("missing", point.stock().gaps(), Gap::toJson);
         }
     }
 
@@ -119,7 +123,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         var run = new RunId(job().clock().nowMs(), job().random().nextInt());
         Set<String> forbidden = new TreeSet<>();
         List<TopicFacts> topics =
-                job().ask(() -> new TopicSurvey(brokers, job(), base, forbidden::add).read(order.topics()));
+                job().ask(() -> new TopicSurvey(brokers, job(), base, forbidden::add).read(order.selection()::has));
         if (topics.isEmpty()) {
             job().say(
                             "There is no topic to save. If you expect some, check --topics, --exclude and the user's rights.");
@@ -131,10 +135,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                     + Names.shown(gone) + ".");
         }
         SavedAccess access = job().ask(offers::access);
-        if (access.acls().isEmpty()) {
-            job().say("The ACLs are not saved. For them, the user needs Describe on the cluster.");
-        }
-        Draft draft = new Draft(run, store, base, topics, access);
+        SavedStock stock = new SourceStock(offers, store, order.selection(), topics).take(base.outline(), access);
+        Draft draft = new Draft(run, store, base, topics, access, stock);
         forbidden.forEach(draft::lack);
         return draft;
     }
@@ -152,7 +154,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         String action = "commit offsets for the group " + BackupMark.GROUP;
         int coordinator = LastingException.check(action, Groups.coordinatorOf(brokers, BackupMark.GROUP));
         long maxAgeMs = order.maxAgeMs().isPresent() ? order.maxAgeMs().get() : lastMaxAgeMs(coordinator, action);
-        String mark = new BackupMark(point.outline().timeMs(), maxAgeMs).metadata();
+        String mark = markOf(point.outline(), maxAgeMs).metadata();
         List<GroupOffsets.Offset> ends = new ArrayList<>();
         for (SavedTopic topic : point.topics()) {
             for (int i = 0; i < topic.logs().size(); i++) {
@@ -172,6 +174,14 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         } catch (LastingException refused) {
             throw new LastingException("cannot " + action + ": " + refused.getMessage());
         }
+    }
+
+    private BackupMark markOf(Outline point, long maxAgeMs) {
+        Map<Boolean, List<String>> names = point.stock().gaps().stream()
+                .filter(gap -> !gap.isAmong(order.selection().accepted()))
+                .collect(Collectors.partitioningBy(
+                        SourceStock::isUnavoidable, Collectors.mapping(Gap::name, Collectors.toList())));
+        return new BackupMark(point.timeMs(), maxAgeMs, names.get(false), names.get(true));
     }
 
     private long lastMaxAgeMs(int coordinator, String action) throws IOException {
@@ -214,7 +224,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
     }
 
     private void deletePointsBefore(Outline newest, Pruning.Room room) throws IOException, InterruptedException {
-        Set<Long> usedMs = job().ask(() -> pointsInUse(newest));
+        Set<Long> usedMs = new HashSet<>(job().ask(() -> pointsInUse(newest)));
+        usedMs.addAll(newest.stock().formerPointsMs());
         new Pruning(store).deleteOldPoints(newest.timeMs(), order.keepWithinMs().orElseThrow(), usedMs, room);
     }
 

@@ -8,13 +8,16 @@ import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.SavedLog;
+import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.Holes;
 import io.ottla.broker.backup.store.PackWriter;
 import io.ottla.broker.backup.upkeep.Repacking;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -39,16 +42,18 @@ final class Draft {
     private final Map<String, List<LogTask>> tasks = new TreeMap<>();
     private final Set<String> unread = new TreeSet<>();
     private final SavedAccess access;
+    private final SavedStock stock;
     private List<Index> indexes;
     private List<SavedGroup> groups;
     private long repackedMs;
 
-    Draft(RunId run, BackupStore store, Point base, List<TopicFacts> topics, SavedAccess access) {
+    Draft(RunId run, BackupStore store, Point base, List<TopicFacts> topics, SavedAccess access, SavedStock stock) {
         this.run = run;
         this.store = store;
         this.writer = new PackWriter(store, run);
         this.tally = new Tally(base.nextCopy());
         this.access = access;
+        this.stock = stock;
         this.indexes = base.outline().indexes();
         this.groups = base.groups();
         this.repackedMs = base.repackedMs();
@@ -134,7 +139,8 @@ final class Draft {
                 partitions,
                 indexes,
                 List.copyOf(incomplete),
-                store.job().problems());
+                store.job().problems(),
+                stockAfterCopying());
         return new Point(outline, tally.nextCopy(), repackedMs, access, savedTopics(), groups);
     }
 
@@ -150,6 +156,20 @@ final class Draft {
                         .map(task -> task.name.topic())
                         .distinct()
                         .toList());
+    }
+
+    private SavedStock stockAfterCopying() {
+        List<String> slow = tasks(task -> task.toSaved().tail().mayLackTombstones()).stream()
+                .map(task -> task.name.topic())
+                .distinct()
+                .toList();
+        return slow.isEmpty()
+                ? stock
+                : stock.with(Gap.Kind.TOMBSTONES.gap(
+                        "",
+                        slow,
+                        "deleted keys may return, since compaction has overtaken the copying of " + Names.shown(slow),
+                        "Raise delete.retention.ms, and run with --full."));
     }
 
     private void flush() throws IOException, InterruptedException {

@@ -31,9 +31,13 @@ record Offers(BrokerCalls brokers, ApiVersionsResponse versions) {
         return new Offers(brokers, Nodes.versions(brokers));
     }
 
+    boolean has(ApiKey api, int version) {
+        return versions.apiKeys().stream().anyMatch(each -> each.apiKey() == api.id() && each.maxVersion() >= version);
+    }
+
     /** Empty if the cluster lacks this version of the API, or refuses for good. */
     <T> Optional<T> ask(ApiKey api, int version, BrokerCalls.Question<Reply<T>> question) throws IOException {
-        if (versions.apiKeys().stream().noneMatch(each -> each.apiKey() == api.id() && each.maxVersion() >= version)) {
+        if (!has(api, version)) {
             return Optional.empty();
         }
         try {

@@ -9,12 +9,16 @@ import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.Holes;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.GapLines;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -35,13 +39,21 @@ public final class Listing {
 
     private int removed;
 
+    /** Most points repeat the gaps of the one before. */
+    private final Map<Gap, Gap> sharedGaps = new HashMap<>();
+
     private record Identity(String name, Uuid id) {}
 
-    private record Row(long timeMs, List<String> topics, int partitions, long bytes, List<String> problems) {
+    private record Row(
+            long timeMs, List<String> topics, int partitions, long bytes, List<String> problems, List<Gap> gaps) {
         String text() {
             String state = problems.isEmpty()
                     ? "complete"
                     : "INCOMPLETE: " + Words.firstOf(problems.getFirst(), problems.size());
+            if (!gaps.isEmpty()) {
+                state += ", with gaps: "
+                        + Names.shown(gaps.stream().map(Gap::name).toList());
+            }
             return POINT_ROW.formatted(Shown.time(timeMs), topics.size(), partitions, Shown.bytes(bytes), state);
         }
 
@@ -52,7 +64,8 @@ public final class Listing {
                     .put("complete", problems.isEmpty())
                     .putTexts("topics", topics)
                     .put("partitions", partitions)
-                    .put("bytes", bytes);
+                    .put("bytes", bytes)
+                    .put("missing", gaps, Gap::toJson);
         }
     }
 
@@ -95,7 +108,10 @@ public final class Listing {
                 areSame ? rows.getLast().topics() : names,
                 point.partitions(),
                 point.bytes(),
-                point.problems()));
+                point.problems(),
+                point.stock().gaps().stream()
+                        .map(gap -> sharedGaps.computeIfAbsent(gap, first -> gap))
+                        .toList()));
         point.topicIds()
                 .forEach((name, id) -> topics.computeIfAbsent(
                                 new Identity(name, id), first -> new LongSummaryStatistics())
@@ -137,6 +153,10 @@ public final class Listing {
         List<String> lines = new ArrayList<>();
         lines.add(POINT_ROW.formatted("POINT", "TOPICS", "PARTITIONS", "SIZE", "STATE"));
         rows.forEach(row -> lines.add(row.text()));
+        if (!rows.isEmpty()) {
+            lines.addAll(GapLines.OF_BACKUP.missing(
+                    "Missing in the newest point", rows.getLast().gaps()));
+        }
         lines.add("");
         lines.add(TOPIC_ROW.formatted("FIRST POINT", "LAST POINT", "TOPIC"));
         for (Identity topic : topics.keySet().stream()

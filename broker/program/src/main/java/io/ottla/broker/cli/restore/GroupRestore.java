@@ -5,7 +5,6 @@ import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
-import io.ottla.storage.remote.SavedState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,9 +31,8 @@ final class GroupRestore {
         this.report = report;
     }
 
-    void restore(SavedState state, Set<RemotePartition> restored) throws IOException, InterruptedException {
-        List<SavedOffset> all =
-                state.offsets(reason -> report.problem(reason + ", so the offsets of its groups are not restored"));
+    void restore(List<SavedOffset> all, Set<RemotePartition> restored) throws IOException, InterruptedException {
+
         Map<SavedOffset.Group, List<SavedOffset>> byGroup = all.stream()
                 .filter(offset -> restored.contains(offset.partition()))
                 .sorted(Comparator.comparing(offset -> offset.group().id()))

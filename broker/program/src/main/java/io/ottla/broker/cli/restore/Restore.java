@@ -1,8 +1,11 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.transfer.TargetWriter;
+import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemotePartition;
+import io.ottla.storage.remote.SavedOffset;
 import io.ottla.storage.remote.SavedState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One run of a restore. */
 public final class Restore {
@@ -26,6 +30,17 @@ public final class Restore {
 
     private final List<StoredTopic> restored = new ArrayList<>();
 
+    /**
+     * The user's choice.
+     *
+     * @param topics none for all
+     * @param accepted the gaps that do not stop the restore
+     */
+    public record Order(List<String> topics, boolean takesOver, boolean isDryRun, Set<String> accepted) {}
+
+    /** @param plan empty if an earlier restore has created the topic */
+    private record Chosen(StoredTopic topic, Optional<TargetWriter.Plan> plan) {}
+
     public Restore(Bucket bucket, Target target, RandomGenerator random, Consumer<String> out) {
         this.bucket = bucket;
         this.target = target;
@@ -36,30 +51,43 @@ public final class Restore {
     /**
      * Restores all that it can, and returns a line for each thing that it could not.
      *
-     * @param topics none for all
      * @throws IOException when the bucket or the cluster is out of reach
      */
-    public List<String> run(List<String> topics, boolean takesOver) throws IOException, InterruptedException {
-        String clusterId;
+    public List<String> run(Order order) throws IOException, InterruptedException {
         try {
-            clusterId = target.survey();
+            restore(order);
+            return report.problems();
         } catch (LastingException refused) {
-            return List.of(refused.getMessage());
+            return Stream.concat(report.problems().stream(), Stream.of(refused.getMessage()))
+                    .toList();
         }
+    }
+
+    private void restore(Order order) throws IOException, InterruptedException {
+        String clusterId = target.survey();
         Optional<String> otherOwner = bucket.owner().filter(owner -> !owner.equals(clusterId));
         TopicChoice choice = new TopicChoice(bucket, target, report);
-        if (topics.isEmpty() && choice.allNames().isEmpty() && !(takesOver && otherOwner.isPresent())) {
-            return List.of("the bucket has no topics; check its name and rsm.config.key.prefix");
+        if (order.topics().isEmpty() && choice.allNames().isEmpty() && !(order.takesOver() && otherOwner.isPresent())) {
+            throw new LastingException("the bucket has no topics; check its name and rsm.config.key.prefix");
         }
-        createTopics(topics, choice, new TopicCreation(target, random, report));
-        boolean areAllCreated = report.problems().isEmpty();
-        for (StoredTopic topic : created) {
-            report.attempt("the topic " + topic.name(), () -> completePartitions(topic));
+        TopicCreation creation = new TopicCreation(target, random, report);
+        List<Chosen> chosen = plan(order.topics(), choice, creation);
+        boolean areAllPlanned = report.problems().isEmpty();
+        List<StoredTopic> topics = chosen.stream().map(Chosen::topic).toList();
+        List<SavedOffset> offsets = topics.stream().anyMatch(StoredTopic::isTiered) ? savedOffsets() : List.of();
+        TargetStock stock =
+                target.patiently(() -> new BucketStock(topics, choice.firstIds(), offsets).take(target.calls()));
+        stock.settle(order.accepted(), report::say);
+        if (order.isDryRun()) {
+            restored.addAll(topics);
+            report.say("Would restore " + Report.count(topics.size(), "topic") + ". Nothing was changed.");
+            return;
         }
-        restoreGroups();
+        create(chosen, creation);
+        restoreGroups(offsets, stock.leftGroups());
         if (otherOwner.isPresent()) {
-            if (takesOver) {
-                takeOver(otherOwner.get(), clusterId, areAllCreated && restored.size() == created.size());
+            if (order.takesOver()) {
+                takeOver(otherOwner.get(), clusterId, areAllPlanned && restored.size() == chosen.size());
             } else {
                 report.say("The bucket belongs to the cluster " + otherOwner.get()
                         + ". This cluster only reads it, and keeps new"
@@ -67,16 +95,16 @@ public final class Restore {
             }
         }
         summarize();
-        return report.problems();
     }
 
-    /** The topics that {@link #run} has brought back, also if it has failed afterwards. */
+    /** The topics that {@link #run} has brought back, also if it has failed afterwards. After a dry run, those that it would. */
     public List<String> restoredTopics() {
         return restored.stream().map(StoredTopic::name).toList();
     }
 
-    private void createTopics(List<String> named, TopicChoice choice, TopicCreation creation)
+    private List<Chosen> plan(List<String> named, TopicChoice choice, TopicCreation creation)
             throws IOException, InterruptedException {
+        List<Chosen> chosen = new ArrayList<>();
         List<String> names =
                 named.isEmpty() ? choice.allNames() : named.stream().distinct().toList();
         for (int i = 0; i < names.size(); i++) {
@@ -88,14 +116,33 @@ public final class Restore {
                     report.say(
                             "  It is left out: the bucket has neither its settings nor a complete segment. Its objects stay.");
                 } else if (topic.isPresent()) {
-                    creation.create(topic.get());
-                    created.add(topic.get());
+                    chosen.add(new Chosen(topic.get(), creation.plan(topic.get())));
                 } else if (named.isEmpty()) {
                     report.say("  It exists already, and stays as it is.");
                 } else {
                     throw new LastingException("it exists already, and a restore never overwrites a topic");
                 }
             });
+        }
+        return chosen;
+    }
+
+    private List<SavedOffset> savedOffsets() throws IOException {
+        return new SavedState(bucket)
+                .offsets(reason -> report.problem(reason + ", so the offsets of its groups are not restored"));
+    }
+
+    private void create(List<Chosen> chosen, TopicCreation creation) throws IOException, InterruptedException {
+        for (Chosen each : chosen) {
+            report.attempt("the topic " + each.topic().name(), () -> {
+                if (each.plan().isPresent()) {
+                    creation.create(each.topic(), each.plan().get());
+                }
+                created.add(each.topic());
+            });
+        }
+        for (StoredTopic topic : created) {
+            report.attempt("the topic " + topic.name(), () -> completePartitions(topic));
         }
     }
 
@@ -106,13 +153,20 @@ public final class Restore {
         restored.add(topic);
     }
 
-    private void restoreGroups() throws IOException, InterruptedException {
+    private void restoreGroups(List<SavedOffset> offsets, Set<String> leftGroups)
+            throws IOException, InterruptedException {
         Set<RemotePartition> partitions = restored.stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .map(StoredPartition::name)
                 .collect(Collectors.toSet());
         if (!partitions.isEmpty()) {
-            new GroupRestore(target, report).restore(new SavedState(bucket), partitions);
+            new GroupRestore(target, report)
+                    .restore(
+                            offsets.stream()
+                                    .filter(offset ->
+                                            !leftGroups.contains(offset.group().id()))
+                                    .toList(),
+                            partitions);
         }
     }
 

@@ -106,6 +106,10 @@ public final class Target {
         return writer;
     }
 
+    long nowMs() {
+        return clock.nowMs();
+    }
+
     BrokerCalls calls() {
         return calls;
     }

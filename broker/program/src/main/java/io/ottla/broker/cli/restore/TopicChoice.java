@@ -58,8 +58,16 @@ final class TopicChoice {
         return List.copyOf(byName.keySet());
     }
 
+    /** The id that each name had first. A new cluster with the old id adds its own topics to the bucket. */
+    Map<String, Uuid> firstIds() {
+        Map<String, Uuid> ids = new TreeMap<>();
+        byName.forEach((name, all) -> ids.put(name, all.getLast()));
+        return ids;
+    }
+
     /**
      * Returns the topic whose restore has begun, or else the one with the latest upload. Empty if the cluster has its own topic of that name, and the bucket has no records of another.
+     * Also empty if a backup or a mirror has brought the topic back.
      *
      * @param wanted NAME or NAME-ID
      */
@@ -84,6 +92,11 @@ final class TopicChoice {
                 .findFirst();
         chosen.ifPresent(stored::remove);
         for (StoredTopic other : stored.stream().filter(StoredTopic::hasRecords).toList()) {
+            if (chosen.isEmpty() && target.patiently(() -> target.isMirror(name))) {
+                report.say("  A backup or a mirror has brought it back. Its former objects stay in the bucket, as "
+                        + name + "-" + other.id() + ", and may have later records.");
+                continue;
+            }
             if (chosen.isEmpty()) {
                 throw new LastingException(TAKEN);
             }

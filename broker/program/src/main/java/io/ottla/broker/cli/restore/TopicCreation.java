@@ -1,20 +1,24 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.transfer.Adjustment;
 import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.TargetWriter;
+import io.ottla.broker.transfer.stock.TimeToRead;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.storage.remote.SavedTopic;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Creates topics with their old ids and settings, and tells where it departs from them. */
 record TopicCreation(Target target, RandomGenerator random, Report report) {
 
+    private static final String RETENTION = "retention.ms";
     private static final Map<String, String> KEEP_ALL =
             Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete");
 
@@ -40,9 +44,9 @@ record TopicCreation(Target target, RandomGenerator random, Report report) {
                 topic.saved().map(SavedTopic::configs).orElse(KEEP_ALL),
                 topic.saved().map(SavedTopic::defaults).orElse(Map.of()));
         int replicas = topic.saved().map(SavedTopic::replicationFactor).orElse(USUAL_REPLICAS);
-        Map<String, String> required = topic.isTiered() ? Map.of(StoredTopic.TIERED, "true") : Map.of();
+
         var carried = new CarriedTopic(
-                topic.name(), topic.partitionCount(), replicas, settings, required, topic.origin(random));
+                topic.name(), topic.partitionCount(), replicas, settings, requiredFor(topic), topic.origin(random));
         var plan = target.patiently(() -> unlessTaken(topic, target.writer().plan(carried)));
         if (plan.isPresent() && topic.saved().isPresent()) {
             plan.get().adjustments().forEach(each -> report.say("  " + each.text() + "."));
@@ -50,17 +54,30 @@ record TopicCreation(Target target, RandomGenerator random, Report report) {
         return plan;
     }
 
-    void create(StoredTopic topic) throws IOException, InterruptedException {
-        Optional<TargetWriter.Plan> plan = plan(topic);
-        if (plan.isEmpty()) {
-            return;
-        }
-        target.patiently(() -> unlessTaken(topic, target.writer().create(plan.get())));
-        report.say("  Created with " + Report.count(topic.partitionCount(), "partition") + " and "
-                + Report.count(plan.get().topic().replicas(), "replica") + "."
+    void create(StoredTopic topic, TargetWriter.Plan plan) throws IOException, InterruptedException {
+        target.patiently(() -> unlessTaken(topic, target.writer().create(plan)));
+        report.say("Created " + topic.name() + " with " + Report.count(topic.partitionCount(), "partition") + " and "
+                + Report.count(plan.topic().replicas(), "replica") + "."
                 + (topic.isTiered()
                         ? ""
                         : " It is EMPTY: it was not tiered, so the bucket has neither its records nor its offsets."));
+    }
+
+    private Map<String, String> requiredFor(StoredTopic topic) {
+        Map<String, String> required = new TreeMap<>();
+        if (topic.isTiered()) {
+            required.put(StoredTopic.TIERED, "true");
+        }
+        if (topic.hasRecords() && topic.saved().isPresent()) {
+            SavedTopic saved = topic.saved().get();
+            String former =
+                    saved.configs().getOrDefault(RETENTION, saved.defaults().getOrDefault(RETENTION, "-1"));
+            TimeToRead.retentionMs(former, target.nowMs() - topic.uploadedMs()).ifPresent(raised -> {
+                required.put(RETENTION, raised);
+                report.say("  " + new Adjustment.RetentionRaised(former).text() + ".");
+            });
+        }
+        return required;
     }
 
     private boolean exists(StoredTopic topic) throws IOException {

@@ -10,6 +10,7 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.backup.format.SavedLog;
+import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
@@ -96,7 +97,7 @@ class UpkeepTest {
     }
 
     private void point(String key) throws Exception {
-        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, indexes, List.of(), List.of());
+        var outline = new Outline(timeMs, Overrun.NONE, Map.of(), 0, indexes, List.of(), List.of(), SavedStock.NONE);
         store.put(key, ObjectBody.of(new Point(outline, 0, 0, SavedAccess.UNKNOWN, List.of(), List.of()).toBytes()));
     }
 

@@ -7,6 +7,7 @@ import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
+import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -111,7 +112,7 @@ class BackupSimulationTest {
         private void save() {
             Runnable create = () -> {
                 model.promise();
-                commands.create(new Backup.Order(any -> true, false, Long.MAX_VALUE, keepWithinMs, Optional.empty()));
+                commands.create(new Backup.Order(Selection.ALL, false, Long.MAX_VALUE, keepWithinMs, Optional.empty()));
             };
 
             beginStorm(FIRST_STEPS);
@@ -163,6 +164,7 @@ class BackupSimulationTest {
                             point.outline().overrun().topics().isEmpty()
                                     ? point.outline().timeMs()
                                     : point.outline().endMs()),
+                    Set.of(),
                     Set.of()));
             untilSuccess("the point " + point.outline().timeMs() + " is restored", restore, restore);
             for (SavedTopic topic : whole) {

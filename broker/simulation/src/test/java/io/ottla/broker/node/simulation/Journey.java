@@ -179,7 +179,7 @@ final class Journey implements AutoCloseable {
             saving.create(Backup.Order.ALL);
             source.runUntil("the point is saved", PATIENCE_MS, saving::isIdle);
             source.bucket().below("backups/").forEach(target.bucket()::put);
-            restoring.restore(new Wish(Map.of(), name -> false, Optional.empty(), Set.of()));
+            restoring.restore(new Wish(Map.of(), name -> false, Optional.empty(), Set.of(), Set.of()));
             target.runUntil("the point is restored", PATIENCE_MS, restoring::isIdle);
             return saving.output() + "\n" + restoring.output();
         }
@@ -189,7 +189,7 @@ final class Journey implements AutoCloseable {
         return run(target, (command, out) -> {
             var bucket = new Bucket(new SimulatedStore(target, 0, command::sleep, () -> false), new RemoteKeys(""));
             new Restore(bucket, new Target(command, command), target.random(), out)
-                    .run(List.of(), false)
+                    .run(new Restore.Order(List.of(), false, false, Set.of()))
                     .forEach(out);
         });
     }

@@ -5,7 +5,6 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -74,14 +73,5 @@ final class AclCopies {
 
     static List<Acl> all(BrokerCalls brokers, String where) throws IOException {
         return Acls.all(brokers).orThrow(reply -> "cannot read the ACLs " + where + ": " + reply.reason());
-    }
-
-    /** Like {@link Acls#all}, for a cluster that may lack the request. Some services close the connection then. */
-    static Reply<List<Acl>> tryRead(BrokerCalls brokers) {
-        try {
-            return Acls.all(brokers);
-        } catch (IOException e) {
-            return new Reply<>(List.of(), ErrorCode.UNKNOWN_SERVER_ERROR, e.getMessage());
-        }
     }
 }

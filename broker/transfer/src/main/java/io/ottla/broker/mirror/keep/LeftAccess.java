@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.image.ClientQuotasImage;
@@ -45,7 +46,7 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     }
 
     private void compareAcls(List<Acl> wanted, List<String> mirrors) {
-        Reply<List<Acl>> here = AclCopies.tryRead(round.own);
+        Reply<List<Acl>> here = HiddenNames.aclsOf(round.own);
         Set<Acl> present = Set.copyOf(here.value());
         round.findings.aclsArrived(
                 (int) wanted.stream().filter(present::contains).count());
@@ -76,7 +77,7 @@ record LeftAccess(Round round, Optional<String> ownUser) {
     /** An operator who has created ACLs for the mirrors has thought of them. */
     private void noteUnreadAcls(String reason, List<String> mirrors) {
         String sentence = "the source's ACLs cannot be read (" + reason + ")";
-        Reply<List<Acl>> here = AclCopies.tryRead(round.own);
+        Reply<List<Acl>> here = HiddenNames.aclsOf(round.own);
         if (here.isOk() && AclCopies.concerning(here.value(), mirrors).isEmpty()) {
             round.findings.lack(Gap.Kind.ACLS.gap(
                     "",

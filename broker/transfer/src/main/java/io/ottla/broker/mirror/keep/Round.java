@@ -137,7 +137,7 @@ final class Round {
     /** Notes the gaps of a choice whose groups or topics the source may hide. */
     HiddenNames findHidden(MirrorChoice chosen, Collection<String> topics) throws IOException {
         var hidden =
-                new HiddenNames(source, this::sourceShows, AclCopies.tryRead(source), HiddenNames.Wording.OF_MIRROR);
+                new HiddenNames(source, this::sourceShows, HiddenNames.aclsOf(source), HiddenNames.Wording.OF_MIRROR);
         hidden.groups(chosen.groups(), topics).ifPresent(findings::lack);
         if (chosen.topics().isPresent()) {
             hidden.topics(chosen.topics().get(), any -> false).ifPresent(findings::lack);

@@ -1,5 +1,6 @@
 package io.ottla.broker.transfer.stock;
 
+import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Reply;
@@ -44,6 +45,15 @@ public record HiddenNames(BrokerCalls source, Predicate<String> isShown, Reply<L
 
         private String hiding(String things, String names) {
             return source + " may hide " + things + ": " + user + " lacks Describe on " + names;
+        }
+    }
+
+    /** Like {@link Acls#all}, for a cluster that may lack the request. Some services close the connection then. */
+    public static Reply<List<Acl>> aclsOf(BrokerCalls brokers) {
+        try {
+            return Acls.all(brokers);
+        } catch (IOException e) {
+            return new Reply<>(List.of(), ErrorCode.UNKNOWN_SERVER_ERROR, e.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.transfer.stock;
 
+import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
@@ -56,6 +57,10 @@ record MissingRights(BrokerCalls brokers) {
     }
 
     Set<String> toReadGroups(Collection<String> ids) throws IOException {
+        // Each group takes a request.
+        if (ids.size() > 1 && Acls.all(brokers).error() == ErrorCode.SECURITY_DISABLED) {
+            return Set.of();
+        }
         var nowhere = new GroupOffsets.Offset(new TopicPartition("ottla-probe", NO_PARTITION), new Uuid(1, 1), 0, "");
         Set<String> refused = new TreeSet<>();
         for (String id : ids) {

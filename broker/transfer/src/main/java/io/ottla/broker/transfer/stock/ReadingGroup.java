@@ -1,10 +1,10 @@
 package io.ottla.broker.transfer.stock;
 
 import io.ottla.broker.peer.client.GroupOffsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param topics the carried topics in which it has offsets
  * @param otherTopics all others in which it has offsets
  */
-public record ReadingGroup(String id, Set<String> topics, Set<String> otherTopics, boolean isOfStreams) {
+public record ReadingGroup(String id, Collection<String> topics, Collection<String> otherTopics, boolean isOfStreams) {
     /** The setting of a group that names the topic for its dead letters. */
     public static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
 
@@ -23,9 +23,10 @@ public record ReadingGroup(String id, Set<String> topics, Set<String> otherTopic
 
     /** @param offsets each with the name of its topic */
     public static ReadingGroup of(String id, List<GroupOffsets.Offset> offsets, Set<String> carried) {
-        Map<Boolean, Set<String>> topics = offsets.stream()
+        Map<Boolean, List<String>> topics = offsets.stream()
                 .map(offset -> offset.partition().topic())
-                .collect(Collectors.partitioningBy(carried::contains, Collectors.toCollection(TreeSet::new)));
+                .distinct()
+                .collect(Collectors.partitioningBy(carried::contains, Collectors.toUnmodifiableList()));
         return new ReadingGroup(
                 id, topics.get(true), topics.get(false), offsets.stream().anyMatch(ReadingGroup::isCommitOfStreams));
     }

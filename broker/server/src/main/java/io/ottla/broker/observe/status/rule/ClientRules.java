@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.ClusterState.Group;
 import io.ottla.broker.observe.status.ClusterState.Transaction;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BackupMark;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,6 +36,8 @@ final class ClientRules {
                         ofGroups(Kind.GROUP_BEHIND, state, ClientRules::isBehind),
                         ofGroups(Kind.GROUP_LEFT_OVER, state, group -> group.isLate() && !isBehind(group)),
                         ofBackup(state),
+                        gapsOfBackup(state),
+                        limitsOfBackup(state),
                         ofTransactions(state))
                 .flatMap(Optional::stream)
                 .toList();
@@ -88,6 +92,29 @@ final class ClientRules {
                 .filter(mark -> mark.isTooOld(state.takenAtMs()))
                 .findFirst()
                 .map(mark -> oldBackup(mark, state.takenAtMs()));
+    }
+
+    private static Optional<Finding> gapsOfBackup(ClusterState state) {
+        return ofGaps(Kind.BACKUP_GAPS, state, BackupMark::gaps)
+                .map(found -> found.because("Applications may need these after a restore.")
+                        .remedy("'ottla backup list' explains each gap, and how to close it."
+                                + " If one is intended, add its name to --accept of 'ottla backup create'."));
+    }
+
+    private static Optional<Finding> limitsOfBackup(ClusterState state) {
+        return ofGaps(Kind.BACKUP_LIMITS, state, BackupMark::limits)
+                .map(found -> found.because("No backup can read passwords, or delayed records before they are due.")
+                        .remedy("'ottla backup list' has the details. Keep passwords in another place."));
+    }
+
+    private static Optional<Finding> ofGaps(Kind kind, ClusterState state, Function<BackupMark, List<String>> gaps) {
+        return state.groups().stream()
+                .flatMap(group -> group.backup().stream())
+                .map(gaps)
+                .filter(names -> !names.isEmpty())
+                .findFirst()
+                .map(names -> Finding.of(
+                        kind, Subject.ofGroup(BackupMark.GROUP), "The newest backup has gaps: " + Names.shown(names)));
     }
 
     private static Finding oldBackup(BackupMark mark, long nowMs) {

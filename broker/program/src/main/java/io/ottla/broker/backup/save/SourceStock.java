@@ -1,0 +1,226 @@
+package io.ottla.broker.backup.save;
+
+import io.ottla.broker.backup.format.Outline;
+import io.ottla.broker.backup.format.SavedAccess;
+import io.ottla.broker.backup.format.SavedGroup;
+import io.ottla.broker.backup.format.SavedStock;
+import io.ottla.broker.backup.format.TopicFacts;
+import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.observe.status.Names;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.GapLines;
+import io.ottla.broker.transfer.stock.HiddenNames;
+import io.ottla.broker.transfer.stock.NeededTopics;
+import io.ottla.broker.transfer.stock.PatternParts;
+import io.ottla.broker.transfer.stock.ReadingGroup;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ListOffsetsRequest;
+import io.ottla.wire.message.ListOffsetsResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the gaps of the point that a run is about to make. No failure here keeps the run from it. For one use. */
+final class SourceStock {
+    /** The id of a replica by which tools ask for the end of a log. */
+    private static final int DEBUGGING_REPLICA = -2;
+
+    private static final String ADVICE_ON_CONFIGS = "Give the user DescribeConfigs on the cluster.";
+
+    private final Offers offers;
+    private final BrokerCalls brokers;
+    private final BackupStore store;
+    private final Selection selection;
+    private final List<TopicFacts> saved;
+    private final Set<String> savedNames = new TreeSet<>();
+
+    /** All topics that the user sees, except for the brokers' own. */
+    private final Map<String, Uuid> shown = new TreeMap<>();
+
+    private final Set<Gap> gaps = new LinkedHashSet<>();
+    private final Map<String, Uuid> neededIds = new TreeMap<>();
+    private final Map<String, String> deadLetterTopics = new TreeMap<>();
+    private List<ReadingGroup> groups = List.of();
+    private List<String> users = List.of();
+
+    SourceStock(Offers offers, BackupStore store, Selection selection, List<TopicFacts> saved) {
+        this.offers = offers;
+        this.brokers = offers.brokers();
+        this.store = store;
+        this.selection = selection;
+        this.saved = saved;
+        saved.forEach(topic -> savedNames.add(topic.name()));
+    }
+
+    /** True for a gap that no option and no right can close. */
+    static boolean isUnavoidable(Gap gap) {
+        return gap.is(Gap.Kind.PASSWORDS) || gap.is(Gap.Kind.DELAYED);
+    }
+
+    /** @param base the state from which the run goes on */
+    SavedStock take(Outline base, SavedAccess access) throws IOException, InterruptedException {
+        store.job().ask(() -> Topics.all(brokers)).topics().stream()
+                .filter(topic -> !topic.isInternal() && !topic.name().startsWith("__"))
+                .forEach(topic -> shown.put(topic.name(), topic.topicId()));
+        gaps.addAll(new FormerTopics(brokers, store, shown).find(base, selection.accepted()));
+        List<String> left = shown.keySet().stream()
+                .filter(name -> !savedNames.contains(name))
+                .toList();
+        Reply<List<Acl>> acls = HiddenNames.aclsOf(brokers);
+        if (!left.isEmpty() || acls.error() != ErrorCode.SECURITY_DISABLED) {
+            attempt("the topics of groups", () -> readGroups(left));
+            attempt("hidden names", () -> findHidden(acls));
+            findLeft(left);
+        }
+        attempt("users and rights", () -> findAccess(access));
+        attempt("delayed records", this::findDelayed);
+        tell();
+        return new SavedStock(true, List.copyOf(gaps), neededIds, users);
+    }
+
+    private void attempt(String subject, Patience.Action check) throws InterruptedException {
+        try {
+            new Patience(store.job().clock(), store.job().limits().patienceMs() / 10).insist(check);
+        } catch (IOException failure) {
+            gaps.add(Gap.Kind.UNCHECKED.gap(
+                    "",
+                    savedNames,
+                    "the check of " + subject + " has failed: " + failure.getMessage(),
+                    "The next run tries again."));
+        }
+    }
+
+    private void readGroups(List<String> left) throws IOException {
+        List<TopicFacts> all = new ArrayList<>(saved);
+        left.forEach(name -> all.add(new TopicFacts(name, shown.get(name), 0, 0, Map.of(), Map.of())));
+        List<SavedGroup> read = new GroupSurvey(brokers, all).read();
+        groups = read.stream()
+                .map(group -> ReadingGroup.of(group.id(), group.offsets(), savedNames))
+                .toList();
+        deadLetterTopics.putAll(SavedGroup.deadLetterTopicsOf(read));
+    }
+
+    private void findHidden(Reply<List<Acl>> acls) throws IOException {
+        var hidden = new HiddenNames(brokers, shown::containsKey, acls, HiddenNames.Wording.OF_BACKUP);
+        hidden.groups(".*", savedNames).ifPresent(gaps::add);
+        hidden.topics(selection.topics().pattern(), selection::excludes).ifPresent(gaps::add);
+        hidden.schemas(savedNames).ifPresent(gaps::add);
+        gaps.addAll(hidden.changelogs(groups));
+    }
+
+    private void findLeft(List<String> left) {
+        Map<String, NeededTopics.Need> needs = NeededTopics.among(left, savedNames, groups, deadLetterTopics);
+        String widening = selection.adviceToAdd(needs.keySet());
+        needs.forEach((name, need) -> {
+            // The run tells why it leaves out a chosen topic.
+            gaps.add(need.gap("is not saved", selection.has(name) ? "" : widening));
+            neededIds.put(name, shown.get(name));
+        });
+        // If nothing stays behind, such a part is meant for later topics.
+        if (!left.isEmpty()) {
+            PatternParts.unmatchedTopics(selection.topics().pattern(), shown.keySet())
+                    .ifPresent(gaps::add);
+        }
+    }
+
+    private void findAccess(SavedAccess access) throws IOException {
+        if (access.acls().isEmpty()) {
+            gaps.add(Gap.Kind.ACLS.gap(
+                    "", savedNames, "the ACLs are not saved", "Give the user Describe on the cluster."));
+        }
+        if (access.quotas().isEmpty()) {
+            gaps.add(Gap.Kind.QUOTAS.gap(
+                    "",
+                    List.of(),
+                    "the quotas are not saved",
+                    offers.has(ApiKey.DESCRIBE_CLIENT_QUOTAS, 0)
+                            ? ADVICE_ON_CONFIGS
+                            : "The cluster is too old to tell them."));
+        }
+        if (offers.has(ApiKey.LIST_CONFIG_RESOURCES, 1)
+                && Configs.configuredGroups(brokers).isForbidden()) {
+            gaps.add(Gap.Kind.GROUP_SETTINGS.gap(
+                    "", savedNames, "the settings of groups are saved only for share groups", ADVICE_ON_CONFIGS));
+        }
+        users = offers.ask(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, ScramCredentials::all)
+                .map(all -> List.copyOf(all.keySet()))
+                .orElse(List.of());
+        if (!users.isEmpty()) {
+            gaps.add(Gap.Kind.PASSWORDS.gap(
+                    "", List.of(), "the passwords of these users cannot be saved: " + Names.shown(users), ""));
+        }
+    }
+
+    private void findDelayed() throws IOException {
+        for (TopicFacts topic : saved) {
+            boolean delays =
+                    !topic.valueOf(OttlaConfigKeys.DELIVERY_DELAY_MS, "0").equals("0");
+            long count = delays ? notDueIn(topic.name()) : 0;
+            if (count > 0) {
+                gaps.removeIf(gap -> gap.is(Gap.Kind.DELAYED) && gap.subject().equals(topic.name()));
+                gaps.add(Gap.Kind.DELAYED.gap(
+                        topic.name(),
+                        List.of(topic.name()),
+                        "the point lacks up to " + Words.some(count, "delayed record") + " of " + topic.name()
+                                + ", not yet due at its time",
+                        ""));
+            }
+        }
+    }
+
+    private long notDueIn(String topic) throws IOException {
+        long count = 0;
+        for (var led : LedPartition.byLeader(
+                        LedPartition.allOf(Topics.one(brokers, topic).value()))
+                .entrySet()) {
+            var request = PartitionReads.request(led.getValue(), PartitionReads.ANY_EPOCH, PartitionReads.LATEST);
+            count -= sumOfOffsets(led.getKey(), request);
+            count += sumOfOffsets(led.getKey(), request.replicaId(DEBUGGING_REPLICA));
+        }
+        return count;
+    }
+
+    private long sumOfOffsets(int leader, ListOffsetsRequest request) throws IOException {
+        long sum = 0;
+        for (Reply<Long> end : PartitionReads.offsetsIn(brokers.ask(leader, request, ListOffsetsResponse.class))
+                .values()) {
+            sum += LastingException.check("find the end of a log", end);
+        }
+        return sum;
+    }
+
+    private void tell() {
+        Map<Boolean, List<Gap>> parts = gaps.stream()
+                .filter(gap -> !gap.isAmong(selection.accepted()))
+                .collect(Collectors.partitioningBy(SourceStock::isUnavoidable));
+        GapLines.OF_BACKUP.givenUp("Note", parts.get(true)).forEach(store.job()::say);
+        List<Gap> open = parts.get(false);
+        if (!open.isEmpty()) {
+            GapLines.OF_BACKUP.missing("Missing", open).forEach(store.job()::say);
+            store.job()
+                    .say("The point is saved all the same. If these gaps are intended, add: --accept "
+                            + ShellWord.of(GapLines.acceptance(open)));
+        }
+    }
+}

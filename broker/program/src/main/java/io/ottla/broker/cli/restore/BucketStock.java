@@ -1,0 +1,79 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.transfer.stock.NeededTopics;
+import io.ottla.broker.transfer.stock.ReadingGroup;
+import io.ottla.broker.transfer.stock.TargetStock;
+import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.remote.SavedOffset;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Compares what applications need with what the bucket brings, and what the cluster has and allows.
+ *
+ * @param ids of all topics in the bucket
+ */
+record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, List<SavedOffset> offsets) {
+    TargetStock take(BrokerCalls brokers) throws IOException {
+        TargetStock stock = new TargetStock(brokers);
+        Map<String, Uuid> tiered = new TreeMap<>();
+        chosen.stream().filter(StoredTopic::isTiered).forEach(topic -> tiered.put(topic.name(), topic.id()));
+        List<TargetStock.Group> groups = new ArrayList<>();
+        List<ReadingGroup> readers = new ArrayList<>();
+        byGroup().forEach((group, own) -> {
+            List<TopicPartition> partitions = own.stream()
+                    .filter(offset -> offset.topicId()
+                            .equals(tiered.get(offset.partition().topic())))
+                    .map(GroupOffsets.Offset::partition)
+                    .toList();
+            groups.add(new TargetStock.Group(group.id(), group.isShare(), partitions, false));
+            readers.add(ReadingGroup.of(group.id(), own, tiered.keySet()));
+        });
+        stock.checkRights(List.of(), tiered.keySet(), List.of());
+        stock.checkGroups(groups, stock::has);
+        addNeeded(stock, tiered.keySet(), readers);
+        return stock;
+    }
+
+    private Map<SavedOffset.Group, List<GroupOffsets.Offset>> byGroup() {
+        Map<SavedOffset.Group, List<GroupOffsets.Offset>> groups = new LinkedHashMap<>();
+        for (SavedOffset each : offsets) {
+            var name = new TopicPartition(
+                    each.partition().topic(), each.partition().partition());
+            groups.computeIfAbsent(each.group(), first -> new ArrayList<>())
+                    .add(new GroupOffsets.Offset(name, each.partition().topicId(), each.nextOffset(), each.metadata()));
+        }
+        return groups;
+    }
+
+    /** Even an empty {@code _schemas} is needed: its era keeps the registry from giving the old ids again. */
+    private void addNeeded(TargetStock stock, Set<String> tiered, List<ReadingGroup> readers) throws IOException {
+        Set<String> names = chosen.stream().map(StoredTopic::name).collect(Collectors.toSet());
+        List<String> left =
+                ids.keySet().stream().filter(name -> !tiered.contains(name)).toList();
+        boolean createsSome = !tiered.stream().allMatch(stock::has);
+        for (NeededTopics.Need need :
+                NeededTopics.among(left, tiered, readers, Map.of()).values()) {
+            if (!names.contains(need.topic())) {
+                stock.checkNeeded(
+                        need.gap("is not restored", "Restore such a topic too, and name it if you use --topic."),
+                        ids.get(need.topic()),
+                        createsSome && need.topic().equals(SchemaTopic.NAME));
+            } else if (!stock.has(need.topic())) {
+                stock.add(
+                        need.gap("comes back empty", "Only a backup or a mirror has the records of such a topic."),
+                        false);
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.peer.client.BackupMark;
+import io.ottla.testkit.Await;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A point carries what it lacks, and each command names that. */
+@Tag("long")
+@Timeout(300)
+class BackupGapsTest extends TwoBackupSites {
+    private void assertNamed(String gap, String created) {
+        assertThat(created).contains("[" + gap + "]");
+        assertThat(old.succeed("list")).contains("[" + gap + "]");
+        assertThat(status(old)).contains(gap);
+    }
+
+    @Test
+    void hiddenGroupsAreAGapUntilTheUserMayDescribeThem() throws Exception {
+        Denials denials = new Denials(old.site.admin);
+        denials.reserveGroup("*", "User:shop");
+        denials.reserveGroup(BackupMark.GROUP, "User:ANONYMOUS");
+        denials.deny(ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE);
+        String created = old.succeed("create", "--max-age", "1h");
+        denials.allowAll();
+
+        assertNamed("hidden-groups", created);
+        fresh.succeed("restore", "--dry-run", "--accept", advised("--accept", refusal()));
+        fresh.succeed("restore", "--topic", "orders=copy");
+
+        assertThat(old.succeed("create")).doesNotContain("Missing");
+        assertThat(status(old)).doesNotContain("backup-");
+        fresh.succeed("restore");
+        assertBillingGoesOn();
+    }
+
+    @Test
+    void schemasAreAGapUntilTheyAreSaved() throws Exception {
+        addSchemas(old, "paid");
+        String created = old.succeed("create", "--topics", "orders");
+
+        assertNamed("topic:_schemas", created);
+        assertThat(refusal()).contains("--accept topic:_schemas");
+        assertThat(old.succeed("restore", "--topic", "orders=copy")).doesNotContain("_schemas");
+
+        old.succeed("create", "--topics", advised("--topics", created));
+        fresh.succeed("restore");
+        assertThat(fresh.read("_schemas")).containsExactly("0=paid");
+    }
+
+    @Test
+    void theOtherTopicsOfAnApplicationAreGapsThatCanBeAccepted() throws Exception {
+        old.site.create("billing-sums-changelog", Map.of());
+        old.site.create("refunds", Map.of());
+        old.site.commit("billing", "refunds", new OffsetAndMetadata(0));
+        String created = old.succeed("create", "--exclude", "billing.*|refunds");
+
+        assertNamed("topic:billing-sums-changelog", created);
+        assertNamed("topic:refunds", created);
+        assertThat(status(old)).contains("backup-gaps");
+        old.succeed("create", "--topics", "orders", "--accept", advised("--accept", created));
+        assertThat(status(old)).doesNotContain("backup-gaps");
+        assertThat(advised("--accept", refusal())).isEqualTo("topic:billing-sums-changelog");
+    }
+
+    @Test
+    void aNewClusterWithTheSameIdNeitherHidesNorPrunesTheOldOne() throws Exception {
+        old.succeed("create");
+        fresh.succeed("create");
+        fresh.site.create("young", Map.of());
+        fresh.succeed("create", "--full");
+        for (int runs = 0; runs < 3; runs++) {
+            fresh.succeed("create", "--keep-within", "1ms");
+        }
+        assertThat(status(fresh)).contains("former-topics");
+        assertThat(fresh.fail("restore")).contains("former-topics");
+
+        fresh.succeed("restore", "--to-datetime", advised("--to-datetime", refusal()));
+        assertBillingGoesOn();
+        assertThat(fresh.succeed("create")).doesNotContain("Missing");
+    }
+
+    @Test
+    void aWholeRestoreNamesTheTopicsThatHaveJustGone() throws Exception {
+        old.site.create("other", Map.of());
+        old.succeed("create");
+        old.delete("orders");
+        old.succeed("create");
+
+        assertThat(fresh.succeed("restore")).contains("--topic brings them back: orders");
+        fresh.succeed("restore", "--topic", "orders");
+        assertBillingGoesOn();
+    }
+
+    @Test
+    void aMisspeltPartOfThePatternIsNamed() throws Exception {
+        old.site.create("payments", Map.of());
+        assertNamed("unmatched-topics", old.succeed("create", "--topics", "(orders|paymnets)"));
+        assertThat(fresh.succeed("restore")).contains("paymnets");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CLUSTER, kafka-cluster, DESCRIBE_CONFIGS, quotas",
+        "CLUSTER, kafka-cluster, DESCRIBE, acls",
+        "TOPIC, secret, DESCRIBE, hidden-topics",
+        "TOPIC, _schemas, DESCRIBE, hidden-schemas"
+    })
+    void aMissingRightIsNamed(ResourceType type, String name, AclOperation right, String gap) throws Exception {
+        Denials denials = new Denials(old.site.admin);
+        denials.deny(type, name, right);
+        String created = old.succeed("create");
+        denials.allowAll();
+
+        assertNamed(gap, created);
+        assertThat(fresh.succeed("restore")).contains("[" + gap + "]");
+        assertThat(old.succeed("create")).doesNotContain("Missing");
+    }
+
+    @Test
+    void usersAreNamedUntilTheyHaveAPassword() throws Exception {
+        var alice = new UserScramCredentialUpsertion(
+                "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret");
+        old.site.admin.alterUserScramCredentials(List.of(alice)).all().get();
+        Await.until(
+                () -> !old.site.admin.describeUserScramCredentials().all().get().isEmpty());
+
+        assertNamed("passwords", old.succeed("create"));
+        assertThat(status(old)).doesNotContain("backup-gaps");
+        assertThat(fresh.succeed("restore", "--dry-run")).contains("[user:alice]");
+        fresh.site.admin.alterUserScramCredentials(List.of(alice)).all().get();
+        Await.until(() -> !fresh.succeed("restore", "--dry-run").contains("alice"));
+    }
+
+    @Test
+    void recordsThatAreNotDueAreCounted() throws Exception {
+        old.site.create(
+                "later", Map.of("ottla.delivery.delay.ms", "3600000", "message.timestamp.type", "LogAppendTime"));
+        old.site.send("later", "a", "b", "c");
+
+        assertNamed("delayed:later", old.succeed("create"));
+        assertThat(fresh.succeed("restore", "--topic", "orders")).doesNotContain("delayed");
+        assertThat(fresh.succeed("restore")).contains("3 delayed records");
+    }
+}
