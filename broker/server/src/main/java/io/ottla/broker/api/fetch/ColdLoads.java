@@ -26,9 +26,10 @@ final class ColdLoads {
     private final Set<Load> unclaimed = new HashSet<>();
     private boolean hasTimer;
 
-    private record Load(FetchTarget target, long fetchOffset, int maxBytes) {
-        static Load of(FetchPartition asked) {
-            return new Load(asked.target(), asked.fetchOffset(), asked.maxBytes());
+    /** A follower shares no load with other readers, since theirs may be paced. */
+    private record Load(int readerId, FetchTarget target, long fetchOffset, int maxBytes) {
+        static Load of(ShardFetch reader, FetchPartition asked) {
+            return new Load(reader.readerId(), asked.target(), asked.fetchOffset(), asked.maxBytes());
         }
     }
 
@@ -41,26 +42,26 @@ final class ColdLoads {
     }
 
     /** True if a fetch that finds these records cold must wait for them. */
-    boolean mustAwait(FetchPartition asked) {
-        return running.size() >= LOADS_MAX || unclaimed.contains(Load.of(asked));
+    boolean mustAwait(ShardFetch reader, FetchPartition asked) {
+        return running.size() >= LOADS_MAX || unclaimed.contains(Load.of(reader, asked));
     }
 
     /** Returns false if the same load is running already. */
-    boolean begin(FetchPartition asked) {
-        return running.add(Load.of(asked));
+    boolean begin(ShardFetch reader, FetchPartition asked) {
+        return running.add(Load.of(reader, asked));
     }
 
-    boolean isRunning(FetchPartition asked) {
-        return running.contains(Load.of(asked));
+    boolean isRunning(ShardFetch reader, FetchPartition asked) {
+        return running.contains(Load.of(reader, asked));
     }
 
     /** Notes the end of a load, whatever its result, and wakes the fetches that watch it. */
-    void ended(FetchPartition asked, TopicPartition name, ShardTurn turn) {
+    void ended(ShardFetch reader, FetchPartition asked, TopicPartition name, ShardTurn turn) {
         if (unclaimed.size() >= LOADS_MAX) {
             unclaimed.clear();
         }
-        running.remove(Load.of(asked));
-        unclaimed.add(Load.of(asked));
+        running.remove(Load.of(reader, asked));
+        unclaimed.add(Load.of(reader, asked));
         table.waits().changed(name, turn);
         if (!hasTimer) {
             hasTimer = true;
@@ -72,9 +73,9 @@ final class ColdLoads {
     }
 
     /** Notes that a fetch has found its records in memory. */
-    void claim(FetchPartition asked) {
+    void claim(ShardFetch reader, FetchPartition asked) {
         if (!unclaimed.isEmpty()) {
-            unclaimed.remove(Load.of(asked));
+            unclaimed.remove(Load.of(reader, asked));
         }
     }
 }

@@ -44,11 +44,11 @@ final class FetchPart implements PartitionReader {
     @Override
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
         if (isLoading) {
-            round.loads().ended(asked, name, turn);
+            round.loads().ended(shard, asked, name, turn);
             return;
         }
         if (!isCold) {
-            round.loads().claim(asked);
+            round.loads().claim(shard, asked);
         }
         FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
         if (alarm != null && fetched.atEnd()) {
@@ -87,7 +87,7 @@ final class FetchPart implements PartitionReader {
     @Override
     public void failed(ErrorCode error) {
         if (isLoading) {
-            round.loads().ended(asked, name, round.turn());
+            round.loads().ended(shard, asked, name, round.turn());
         } else {
             round.part().answer(place, FetchedRecords.failed(asked.target(), error));
         }
@@ -101,11 +101,11 @@ final class FetchPart implements PartitionReader {
         }
         ColdLoads loads = round.loads();
         Partition partition = loads.table().online(name);
-        if (round.awaitsDisk() || partition == null || loads.mustAwait(asked)) {
+        if (round.awaitsDisk() || partition == null || loads.mustAwait(shard, asked)) {
             return true;
         }
         FetchedRecords meanwhile = shard.passOver(partition, asked, Throttling.LOADING);
-        isLoading = meanwhile.throttling() == Throttling.LOADING && loads.begin(asked);
+        isLoading = meanwhile.throttling() == Throttling.LOADING && loads.begin(shard, asked);
         round.part().answer(place, meanwhile);
         return isLoading;
     }

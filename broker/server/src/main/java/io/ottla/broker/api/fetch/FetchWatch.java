@@ -153,7 +153,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
             }
             FetchPartition wanted = asked.get(i);
             boolean isLoading = loading != null && loading.get(i);
-            if (isLoading && !loads.isRunning(wanted)) {
+            if (isLoading && !loads.isRunning(reader, wanted)) {
                 return true;
             }
             FetchedRecords found = table.failures()
