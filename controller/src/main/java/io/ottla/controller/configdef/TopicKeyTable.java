@@ -94,7 +94,7 @@ public enum TopicKeyTable {
 
     /** Tells if a topic has to keep its former default, where {@code here} would hold. More durability does no harm. */
     public static boolean needs(String key, String former, String here) {
-        return isOfDurability(key) && here != null ? safety(key, former) > safety(key, here) : !former.equals(here);
+        return (isOfDurability(key) && here != null) ? safety(key, former) > safety(key, here) : !former.equals(here);
     }
 
     /** Ranks the values for durability. The least safe one has 0, as has any that Ottla cannot take. */

@@ -95,11 +95,7 @@ public final class TargetWriter {
             } else {
                 if (replicas < topic.replicas()) {
                     adjustments.add(new Adjustment.FewerReplicas(topic.replicas(), replicas));
-                    if (Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1").strip()) > replicas) {
-                        String former = settings.put(MIN_IN_SYNC, Integer.toString(replicas));
-                        adjustments.remove(new Adjustment.DefaultKept(MIN_IN_SYNC, former));
-                        adjustments.add(new Adjustment.FewerInSync(replicas));
-                    }
+                    lowerMinInSync(replicas, settings, adjustments);
                 }
                 return accepted(reply).map(any -> new Plan(asked, topic.origin(), adjustments));
             }
@@ -109,6 +105,14 @@ public final class TargetWriter {
     /** Returns the topic's id. Empty if the topic exists, as after an attempt whose answer was lost. */
     public Optional<Uuid> create(Plan plan) throws IOException {
         return accepted(send(plan.topic(), plan.origin(), false)).map(CreatableTopicResult::topicId);
+    }
+
+    private static void lowerMinInSync(int replicas, Map<String, String> settings, List<Adjustment> adjustments) {
+        if (Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1").strip()) > replicas) {
+            String former = settings.put(MIN_IN_SYNC, Integer.toString(replicas));
+            adjustments.remove(new Adjustment.DefaultKept(MIN_IN_SYNC, former));
+            adjustments.add(new Adjustment.FewerInSync(replicas));
+        }
     }
 
     private static boolean isOfTiering(String key) {
@@ -132,7 +136,7 @@ public final class TargetWriter {
         return settings;
     }
 
-    /** Asks the controller and each broker, since each has its own file. A value that none tells counts as different. */
+    /** Each broker has its own file. If the user may read none, the controller's values count, or else all differ. */
     private List<Map<String, String>> defaultsHere(CarriedTopic topic) throws IOException {
         if (defaultsHere == null) {
             var bare = send(new Topics.NewTopic(topic.name(), 1, 1, Map.of()), topic.origin(), true)

@@ -6,6 +6,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -13,10 +14,10 @@ import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
-import io.ottla.wire.message.IncrementalAlterConfigsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,29 +78,12 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
 
     /** Changes the state of all topics by one decision of the controller, unless they have too many partitions. */
     void move(List<Topic> topics, TopicMirror.State state) throws IOException {
-        List<IncrementalAlterConfigsRequest.AlterConfigsResource> some = new ArrayList<>();
-        int records = 0;
-        for (Topic topic : topics) {
-            records += 1 + topic.partitions();
-            if (records > RECORDS_OF_REQUEST_MAX) {
-                send(some);
-                some = new ArrayList<>();
-                records = 1 + topic.partitions();
-            }
-            some.add(new IncrementalAlterConfigsRequest.AlterConfigsResource()
-                    .resourceType(ConfigResource.Type.TOPIC.id())
-                    .resourceName(topic.name())
-                    .configs(List.of(Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, state.id()))));
-        }
-        send(some);
-    }
-
-    private void send(List<IncrementalAlterConfigsRequest.AlterConfigsResource> changes) throws IOException {
-        if (!changes.isEmpty()) {
-            var request = new IncrementalAlterConfigsRequest().resources(changes);
-            for (var result : calls.askOnce(BrokerCalls.ANY, request, IncrementalAlterConfigsResponse.class)
-                    .responses()) {
-                check("change the topic " + result.resourceName(), Reply.of(result.errorCode(), result.errorMessage()));
+        var edit = List.of(Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, state.id()));
+        for (List<Topic> some : Parts.ofWeight(RECORDS_OF_REQUEST_MAX, topics, topic -> 1L + topic.partitions())) {
+            Map<ConfigResource, List<IncrementalAlterConfigsRequest.AlterableConfig>> edits = new LinkedHashMap<>();
+            some.forEach(topic -> edits.put(ConfigResource.topic(topic.name()), edit));
+            for (var reply : Configs.changeAll(calls, edits, false).entrySet()) {
+                check("change the topic " + reply.getKey().name(), reply.getValue());
             }
         }
     }

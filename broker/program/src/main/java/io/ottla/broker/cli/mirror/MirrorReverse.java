@@ -6,6 +6,7 @@ import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * from here. It only makes them read-only. The brokers do the rest, also after the command was killed.
  */
 public record MirrorReverse(MirrorCluster cluster, String source, Consumer<String> say) {
-    private static final long POLL_MS_MAX = 2_000;
+    private static final long SILENT_WAIT_MS = 10_000;
 
     /** @param choice without a cluster id */
     public JsonObject run(MirrorChoice choice, boolean isDryRun) throws IOException, InterruptedException {
@@ -70,19 +71,14 @@ public record MirrorReverse(MirrorCluster cluster, String source, Consumer<Strin
     }
 
     /** Waits as long as it takes until all leaders have cut their logs. Returns the reversed topics, also those of earlier runs. */
-    private List<MirrorCluster.Topic> awaitEnd(MirrorPlan plan) throws InterruptedException {
-        String told = "";
-        for (long pauseMs = MirrorCluster.POLL_MS; ; pauseMs = Math.min(pauseMs + pauseMs / 4, POLL_MS_MAX)) {
-            cluster.clock().sleep(pauseMs);
-            try {
-                return reversed(plan);
-            } catch (IOException notYet) {
-                if (pauseMs == POLL_MS_MAX && !told.equals(notYet.getMessage())) {
-                    told = notYet.getMessage();
-                    say.accept("Waiting: " + told);
-                }
+    private List<MirrorCluster.Topic> awaitEnd(MirrorPlan plan) throws IOException, InterruptedException {
+        Set<String> told = new TreeSet<>();
+        long tellsFromMs = cluster.clock().steadyMs() + SILENT_WAIT_MS;
+        return new Patience(cluster.clock(), Long.MAX_VALUE).ask(() -> reversed(plan), notYet -> {
+            if (cluster.clock().steadyMs() >= tellsFromMs && told.add(String.valueOf(notYet.getMessage()))) {
+                say.accept("Waiting: " + notYet.getMessage());
             }
-        }
+        });
     }
 
     /** @throws IOException with the cause, while a reversal is under way */

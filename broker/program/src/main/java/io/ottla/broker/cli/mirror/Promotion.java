@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -135,15 +136,9 @@ public final class Promotion {
     public void planned(long quietMs) throws IOException, InterruptedException {
         check();
         Readiness readiness = new Readiness(source, named.isEmpty());
+        Patience endless = new Patience(clock, Long.MAX_VALUE);
         for (boolean isOver = false; !isOver; ) {
-            try {
-                isOver = advance(readiness, quietMs);
-            } catch (LastingException refused) {
-                throw refused;
-            } catch (IOException passing) {
-                tellWait(passing.getMessage());
-                clock.sleep(MirrorCluster.POLL_MS);
-            }
+            isOver = endless.ask(() -> advance(readiness, quietMs), passing -> tellWait(passing.getMessage()));
         }
         if (!lastRound.activeGroups().isEmpty()) {
             say.accept("These groups still have members at the source: " + Names.shown(lastRound.activeGroups())

@@ -6,10 +6,6 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.message.DescribeProducersResponse;
-import io.ottla.wire.message.OffsetForLeaderEpochRequest;
-import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
-import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
-import io.ottla.wire.message.OffsetForLeaderEpochResponse;
 import io.ottla.wire.message.WriteTxnMarkersRequest;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
@@ -17,11 +13,10 @@ import io.ottla.wire.message.WriteTxnMarkersResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The requests to the leader of one partition. */
 record Leader(Target target, LedPartition source, int epoch) {
-
-    private static final int CLIENT = -1;
 
     /** Fails until the leader has found its place in the bucket. */
     long logStartOffset() throws IOException {
@@ -38,20 +33,13 @@ record Leader(Target target, LedPartition source, int epoch) {
     /** The offset after the records of {@code earlierEpoch}, and of all epochs before it. */
     long endOf(int earlierEpoch) throws IOException {
         TopicPartition partition = source.partition();
-        var asked = new OffsetForLeaderPartition()
-                .partition(partition.partition())
-                .currentLeaderEpoch(epoch)
-                .leaderEpoch(earlierEpoch);
-        var request = new OffsetForLeaderEpochRequest()
-                .replicaId(CLIENT)
-                .topics(List.of(
-                        new OffsetForLeaderTopic().topic(partition.topic()).partitions(List.of(asked))));
-        var topics = target.calls()
-                .ask(source.leader(), request, OffsetForLeaderEpochResponse.class)
-                .topics();
-        var answer = topics.getFirst().partitions().getFirst();
-        target.check("read the epochs of " + partition, Reply.of(answer.errorCode(), null));
-        return answer.endOffset() < 0 ? offsetAt(PartitionReads.LATEST) : answer.endOffset();
+        Long end = PartitionReads.endsOfEpoch(
+                        target.calls(), source.leader(), Map.of(partition, epoch), any -> earlierEpoch)
+                .get(partition);
+        if (end == null) {
+            throw new IOException("cannot read the epochs of " + partition);
+        }
+        return end < 0 ? offsetAt(PartitionReads.LATEST) : end;
     }
 
     /** Aborts the transactions that a former cluster has begun, and returns their first offsets. */
