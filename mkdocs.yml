@@ -83,6 +83,7 @@ nav:
       - Self-healing: internals/self-healing.md
       - Recovery: internals/recovery.md
       - Backups: internals/backups.md
+      - Carrying a topic: internals/transfer.md
       - Mirrors: internals/mirrors.md
       - Tiered storage: internals/tiered-storage.md
       - Migration: internals/moving.md

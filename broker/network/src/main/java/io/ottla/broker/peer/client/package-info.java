@@ -10,7 +10,9 @@
  * </pre>
  *
  * <p>The classes on the left build requests and read answers. A broker's error comes back in a {@link Reply}, and an
- * {@code IOException} means that there was no answer. A user's client is the console's {@link ClusterClient}, or a
+ * {@code IOException} means that there was no answer. A command repeats its steps by {@link Patience}.
+ *
+ * <p>A user's client is the console's {@link ClusterClient}, or a
  * command's {@code CommandClient}. They differ in how they connect, and in the broker that they take for any.
  */
 package io.ottla.broker.peer.client;

@@ -67,6 +67,15 @@ class SavingTest {
     }
 
     @Test
+    void topicsShareTheirDefaultsInTheHeap() throws IOException {
+        saver.save(List.of(topic(1), topic(2)));
+
+        List<SavedTopic> read = saved.topics();
+
+        assertThat(read.getFirst().defaults()).isSameAs(read.getLast().defaults());
+    }
+
+    @Test
     void aLateWriteIsRepairedAfterSomeRounds() throws IOException {
         saver.save(List.of(topic(1)));
         saved.saveTopics(List.of());
