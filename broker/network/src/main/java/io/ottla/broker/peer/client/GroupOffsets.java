@@ -201,6 +201,13 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
         return isShare ? storeStarts(byName) : commit(byName);
     }
 
+    /** Tells if the user has the right to commit for a group. Stores nothing, since no topic has this partition. */
+    public static boolean mayCommit(BrokerCalls brokers, String groupId) throws IOException {
+        var nowhere = new Offset(new TopicPartition("ottla-probe", Integer.MAX_VALUE), new Uuid(1, 1), 0, "");
+        Stored stored = new GroupOffsets(brokers, BrokerCalls.ANY, groupId, false).store(List.of(nowhere));
+        return stored.partitions().stream().noneMatch(reply -> reply.error() == ErrorCode.GROUP_AUTHORIZATION_FAILED);
+    }
+
     private Stored commit(Map<TopicPartition, Offset> offsets) throws IOException {
         Function<TopicPartition, OffsetCommitRequestPartition> wanted = name -> new OffsetCommitRequestPartition()
                 .partitionIndex(name.partition())

@@ -8,9 +8,7 @@ import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
@@ -61,12 +59,10 @@ record MissingRights(BrokerCalls brokers) {
         if (ids.size() > 1 && Acls.all(brokers).error() == ErrorCode.SECURITY_DISABLED) {
             return Set.of();
         }
-        var nowhere = new GroupOffsets.Offset(new TopicPartition("ottla-probe", NO_PARTITION), new Uuid(1, 1), 0, "");
+
         Set<String> refused = new TreeSet<>();
         for (String id : ids) {
-            if (new GroupOffsets(brokers, BrokerCalls.ANY, id, false)
-                    .store(List.of(nowhere)).partitions().stream()
-                            .anyMatch(reply -> reply.error() == ErrorCode.GROUP_AUTHORIZATION_FAILED)) {
+            if (!GroupOffsets.mayCommit(brokers, id)) {
                 refused.add(id);
             }
         }
