@@ -33,6 +33,9 @@ final class Sweeper implements ImageListener {
     /** Stands for the name of a topic that has notes, but no segments. */
     private static final String NAMELESS = "";
 
+    /** After so many topics, the store is probably down. */
+    private static final int REFUSALS_MAX = 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
     private final Tiering tiering;
@@ -176,16 +179,28 @@ final class Sweeper implements ImageListener {
         Map<Uuid, String> topics = bucket.topics();
         topics.keySet().retainAll(tombstones.keySet());
         Set<Uuid> withNotes = bucket.topicsWithNotes();
+        List<IOException> refusals = new ArrayList<>();
         for (Uuid id : tombstones.keySet()) {
-            if (topics.containsKey(id)) {
-                bucket.deleteAll(bucket.keys().segmentsOf(topics.get(id), id));
+            try {
+                if (topics.containsKey(id)) {
+                    bucket.deleteAll(bucket.keys().segmentsOf(topics.get(id), id));
+                }
+                if (withNotes.contains(id)) {
+                    bucket.deleteAll(bucket.keys().notesOf(id));
+                }
+                if (tombstones.get(id) < abandonedMs) {
+                    bucket.store().delete(bucket.keys().tombstone(id));
+                }
+            } catch (IOException refused) {
+                // A lock on the young objects of one topic must not keep those of the others.
+                refusals.add(refused);
+                if (refusals.size() == REFUSALS_MAX) {
+                    break;
+                }
             }
-            if (withNotes.contains(id)) {
-                bucket.deleteAll(bucket.keys().notesOf(id));
-            }
-            if (tombstones.get(id) < abandonedMs) {
-                bucket.store().delete(bucket.keys().tombstone(id));
-            }
+        }
+        if (!refusals.isEmpty()) {
+            throw refusals.getFirst();
         }
         return List.copyOf(topics.values());
     }

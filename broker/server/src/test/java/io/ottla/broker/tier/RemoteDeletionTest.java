@@ -248,6 +248,21 @@ class RemoteDeletionTest {
     }
 
     @Test
+    void aLockedTopicDoesNotKeepTheObjectsOfOthers() throws IOException {
+        var locked = new RemotePartition("locked", new Uuid(8, 8), 0);
+        var gone = new RemotePartition("gone", new Uuid(9, 9), 0);
+        for (RemotePartition partition : List.of(locked, gone)) {
+            leader.bucket.summarize(partition, new Summary(0, 0), RemoteCatalog.EMPTY);
+            leader.bucket.noteDeleted(partition.topicId());
+        }
+        leader.store.before = WatchedStore.refusing("delete .*" + locked.topicId() + ".*");
+        leader.pass();
+
+        assertThat(leader.bucket.newestSummary(locked)).isPresent();
+        assertThat(leader.bucket.newestSummary(gone)).isEmpty();
+    }
+
+    @Test
     void aTombstoneDoesNotHarmATopicThatExists() throws IOException {
         leader.bucket.noteDeleted(leader.name.topicId());
         leader.pass();

@@ -4,6 +4,7 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.Holes;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 
 /** Decides what the damaged objects of a backup mean for one restore, and tells what they cost. */
 final class Damage {
+    private static final String UNKNOWN_CLUSTER = "unknown";
     private static final String ADVICE = "Put the objects back, or restore all other records by --accept-incomplete";
 
     private final BackupStore store;
@@ -36,6 +38,19 @@ final class Damage {
 
     boolean isAccepted() {
         return wish.has(Wish.Option.ACCEPT_INCOMPLETE);
+    }
+
+    /** Returns the id of the saved cluster. The object that has it holds no records. */
+    String openStore() throws IOException {
+        try {
+            return store.open();
+        } catch (DamageException ofLabel) {
+            if (!isAccepted()) {
+                throw new LastingException(ofLabel.getMessage() + ". " + ADVICE);
+            }
+            job.say("The restore goes on though " + ofLabel.getMessage() + ".");
+            return UNKNOWN_CLUSTER;
+        }
     }
 
     /**
@@ -60,7 +75,10 @@ final class Damage {
     }
 
     /** Notes a damaged object. It is a problem only if a partition stops for it. */
-    void note(String cause) {
+    void note(String cause) throws IOException, InterruptedException {
+        if (!job.ask(store::hasPoints)) {
+            throw new IOException(cause + ", and all points are gone too; check that the store is mounted");
+        }
         causes.add(cause);
     }
 

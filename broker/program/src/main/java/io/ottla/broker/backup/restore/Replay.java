@@ -88,7 +88,9 @@ final class Replay {
     }
 
     private void send(PackContent content) throws IOException, InterruptedException {
-        content.damage().ifPresent(damage::note);
+        if (content.damage().isPresent()) {
+            damage.note(content.damage().get());
+        }
         Set<Feed> fed = new LinkedHashSet<>();
         for (Extent extent : content.bytes().keySet()) {
             Feed feed = byCopy.get(extent.copy());
@@ -116,8 +118,6 @@ final class Replay {
             return;
         }
         if (damage.isAccepted()) {
-            // An unmounted volume must not pass for the loss of all further packs.
-            job.ask(store::open);
             feed.bridge(offset, sender.openTransactions(feed), job.clock().nowMs());
         } else {
             damage.stop(feed);

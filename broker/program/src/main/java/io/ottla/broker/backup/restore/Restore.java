@@ -49,7 +49,7 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
 
     public Result run() throws IOException, InterruptedException {
         // These first requests are not repeated, so that a wrong address or login shows at once.
-        String clusterId = store.open();
+        String clusterId = new Damage(store, wish).openStore();
         Topics.none(brokers);
         Map<String, LiveTopic> live = job().ask(() -> LiveTopic.read(brokers, Topics.all(brokers), wish::mayCreate));
         Map<String, Long> begunMs = new TreeMap<>();

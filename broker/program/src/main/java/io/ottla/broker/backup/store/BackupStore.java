@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** The objects of one backup. Keys are given without the prefix. Any thread may use it. */
@@ -40,12 +41,22 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
         if (label.isPresent()) {
             return label.get().clusterId();
         }
+        if (hasPoints()) {
+            throw new DamageException(missing(LABEL));
+        }
         Bucket tiered = new Bucket(objects, new RemoteKeys(prefix));
         throw new LastingException(
                 tiered.owner().isEmpty() && tiered.topics().isEmpty()
                         ? "there is no backup: " + missing(LABEL) + "; check --path"
                         : "--path names the store of tiered storage, where " + missing(LABEL)
                                 + "; for its topics, run 'ottla remote restore --config FILE' with a broker's settings");
+    }
+
+    /** Makes one attempt. False also for the empty folder that an unmounted volume leaves. */
+    public boolean hasPoints() throws IOException {
+        AtomicBoolean found = new AtomicBoolean();
+        objects.list(prefix + RunId.POINTS, point -> found.set(true));
+        return found.get();
     }
 
     /** True if a backup has this prefix, with or without its last slash. */
@@ -150,7 +161,7 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
                 }
             });
         } catch (IOException failure) {
-            if (failure instanceof LastingException || label().isEmpty()) {
+            if (failure instanceof LastingException || !hasPoints()) {
                 throw failure;
             }
             throw new DamageException("the object " + prefix + key + " cannot be read: " + RefusalReason.of(failure));

@@ -15,9 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The damage that shows without a read of all records, and that keeps some topics of a point from being restored.
@@ -73,11 +74,18 @@ public record Holes(List<String> topics, List<String> causes) {
 
     /** True if the store lists an archived object, or fewer bytes than these indexes name. It reads no object. */
     public static boolean areLikely(BackupStore store, List<Index> indexes) throws IOException, InterruptedException {
-        List<StoredObject> packs = store.list(RunId.PACKS);
-        return packs.stream().mapToLong(StoredObject::sizeBytes).sum()
-                        < indexes.stream().mapToLong(Index::packBytes).sum()
-                || Stream.concat(packs.stream(), store.list(RunId.INDEXES).stream())
-                        .anyMatch(StoredObject::hasArchiveClass);
+        long namedBytes = indexes.stream().mapToLong(Index::packBytes).sum();
+        return store.job().ask(() -> {
+                    // Each run asks this, so the list of packs is not kept.
+                    LongAdder bytes = new LongAdder();
+                    AtomicBoolean hasArchive = new AtomicBoolean();
+                    store.objects().list(store.prefix() + RunId.PACKS, pack -> {
+                        bytes.add(pack.sizeBytes());
+                        hasArchive.compareAndSet(false, pack.hasArchiveClass());
+                    });
+                    return hasArchive.get() || bytes.sum() < namedBytes;
+                })
+                || store.list(RunId.INDEXES).stream().anyMatch(StoredObject::hasArchiveClass);
     }
 
     public boolean isEmpty() {

@@ -26,14 +26,7 @@ record PartitionRestore(Target target, Report report) {
                     + ". Its end was not uploaded, so it may have been committed.");
         }
 
-        for (StoredPartition.Gap gap : stored.gaps()) {
-            if (gap.toOffset() > startOffset) {
-                report.problem("the bucket lacks the offsets " + Math.max(startOffset, gap.fromOffset()) + " to "
-                        + (gap.toOffset() - 1) + " of " + name
-                        + ", and consumers stop there. Put the objects back, or move the consumers to offset "
-                        + gap.toOffset());
-            }
-        }
+        stored.problemsFrom(startOffset).forEach(report::problem);
     }
 
     private void checkEnd(RemoteSegment last) throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that damage costs only the damaged records, once the operator accepts that. */
 @Tag("full")
 @Timeout(300)
-class AcceptedDamageTest {
+class SalvagedBackupTest {
     private static final int BATCH_BYTES = 70;
 
     private BackupSite backup;
@@ -73,6 +73,7 @@ class AcceptedDamageTest {
         save("c");
         flip(backup.objects("data").getFirst(), 66, 1);
         flip(backup.objects("index").getLast(), 40, 1);
+        flip(backup.objects("backup.json").getFirst(), 30, 1);
 
         restoreAs("copy");
         assertThat(backup.read("copy")).containsExactly("0=a", "1=b", "2=c");
