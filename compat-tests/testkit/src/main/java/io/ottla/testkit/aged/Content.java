@@ -68,7 +68,7 @@ public final class Content {
      */
     public static Content offsets(int partition, int partitions, String topic, int topicPartitions) {
         return new Content((log, step) -> {
-            if ((group(step).hashCode() & Integer.MAX_VALUE) % partitions == partition) {
+            if (Math.abs(group(step).hashCode() % partitions) == partition) {
                 log.skip(log.random().nextInt(1, 100));
                 AgedBatch batch = new AgedBatch();
                 for (int i = 0; i < topicPartitions; i++) {
