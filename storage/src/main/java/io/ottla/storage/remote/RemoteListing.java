@@ -40,6 +40,21 @@ public record RemoteListing(
                 .orElse(0);
     }
 
+    /** The start of an empty log that goes on after the uploaded records. */
+    public long startOfContinued(Lineage uploaded) {
+        // Kafka's leaders leave no summaries, and their log starts with its first segment. A summary's start may lie
+        // above all uploaded records.
+        long noted = summaries.isEmpty()
+                ? catalog.segments().stream()
+                        .findFirst()
+                        .map(RemoteSegment::baseOffset)
+                        .orElse(0L)
+                : logStartOffset(new Lineage(uploaded.epochs(), 0, Long.MAX_VALUE));
+        return startAfterErasures(
+                new Lineage(uploaded.epochs(), Math.max(uploaded.startOffset(), noted), uploaded.endOffset()),
+                uploaded.endOffset());
+    }
+
     /** The start of a log without the records that were deleted while tiering was off. Its replica may have missed that. */
     public long startAfterErasures(Lineage log, long localStartOffset) {
         long offset = Math.min(erasedUntil(log), localStartOffset);

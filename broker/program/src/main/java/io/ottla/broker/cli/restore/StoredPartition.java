@@ -71,13 +71,7 @@ record StoredPartition(
             Lineage log = new Lineage(
                     LeaderEpochCheckpoint.decode(epochs), 0, last.get().nextOffset());
             List<RemoteSpan> spans = listing.catalog().spansFrom(0, log);
-            long startOffset = Math.max(
-                    listing.logStartOffset(log),
-                    listing.startAfterErasures(log, last.get().nextOffset()));
-            if (listing.summaries().isEmpty() && !spans.isEmpty()) {
-                // Kafka notes no start.
-                startOffset = spans.getFirst().fromOffset();
-            }
+            long startOffset = listing.startOfContinued(log);
             long newestMs = spans.stream()
                     .mapToLong(span -> span.segment().maxTimestampMs())
                     .max()

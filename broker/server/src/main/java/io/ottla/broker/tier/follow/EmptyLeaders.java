@@ -144,9 +144,8 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
         }
 
         private void continueAfter(LogPast uploaded, RemoteListing listing) {
-            long noted = Math.max(partition.log().logStartOffset(), startOf(uploaded, listing));
-            long end = uploaded.endOffset();
-            long start = listing.startAfterErasures(new Lineage(uploaded.epochs(), noted, end), end);
+            long start = listing.startOfContinued(
+                    new Lineage(uploaded.epochs(), partition.log().logStartOffset(), uploaded.endOffset()));
             LogPast past = start < uploaded.endOffset() ? uploaded.startingAt(start) : nothingBefore(start);
             if (isCurrent()) {
                 bucket.ifOpen(partition, turn, () -> leadAfter(past));
@@ -213,19 +212,6 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
                 bucket.retry(++failures, turn, this::begin);
             }
         }
-    }
-
-    /** Kafka's leaders leave no summaries. Their log starts with its first segment. */
-    private static long startOf(LogPast uploaded, RemoteListing listing) {
-        // A summary's start may lie above all uploaded records.
-        Lineage endless = new Lineage(uploaded.epochs(), 0, Long.MAX_VALUE);
-        if (!listing.summaries().isEmpty()) {
-            return listing.logStartOffset(endless);
-        }
-        return listing.catalog().segments().stream()
-                .findFirst()
-                .map(RemoteSegment::baseOffset)
-                .orElse(0L);
     }
 
     private static LogPast nothingBefore(long offset) {
