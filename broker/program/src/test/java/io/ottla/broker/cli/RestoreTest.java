@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.restore.Restore;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.Era;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
@@ -29,6 +34,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -286,6 +293,30 @@ class RestoreTest {
             assertThat(result.err()).contains("lacks the offsets 1 to 1 of orders-0");
         }
         assertThat(fresh.ownConfigs("orders")).contains("retention.ms=-1");
+    }
+
+    @Test
+    void aDryRunFailsAtAGapAndAtAnArchivedSegment() throws Exception {
+        start(settings -> settings);
+        RuledStore store = new RuledStore(folder.resolve("bucket"), ClientClock.REAL);
+        String key = fresh.bucket.keys().log(fresh.segments().getFirst());
+        store.archived.add(key);
+        fresh.bucket.delete(fresh.segments().get(1));
+        var address =
+                new PeerAddress("127.0.0.1", fresh.broker.endpoints().getFirst().port());
+
+        try (var client = new CommandClient(new Connector(ClientSecurity.NONE), List.of(address))) {
+            for (boolean isDryRun : List.of(true, false)) {
+                var restore = new Restore(
+                        new Bucket(store, fresh.bucket.keys()),
+                        new Target(client, ClientClock.REAL),
+                        new SplittableRandom(1),
+                        line -> {});
+                assertThat(restore.run(new Restore.Order(List.of("orders"), false, isDryRun, Set.of()))
+                                .toString())
+                        .contains("lacks the offsets 1 to 1", key + " is archived");
+            }
+        }
     }
 
     @Test

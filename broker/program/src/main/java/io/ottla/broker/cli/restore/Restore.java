@@ -79,6 +79,10 @@ public final class Restore {
                 target.patiently(() -> new BucketStock(topics, choice.firstIds(), offsets).take(target.calls()));
         stock.settle(order.accepted(), report::say);
         if (order.isDryRun()) {
+            topics.stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .forEach(stored ->
+                            stored.problemsFrom(stored.notedStartOffset()).forEach(report::problem));
             restored.addAll(topics);
             report.say("Would restore " + Report.count(topics.size(), "topic") + ". Nothing was changed.");
             return;
