@@ -193,7 +193,7 @@ public final class ShardFollower implements PartitionWatcher {
         return kept;
     }
 
-    /** Asks the leader if it has the committed records of a cut file. Calls {@code then} with false if it gives no answer. */
+    /** Asks the leader if a cut file's committed epoch ends late enough. Calls {@code then} with false if it gives no answer. */
     public void askIfLeaderHas(Partition partition, CutFile file, Consumer<Boolean> then) {
         Leadership led = partition.leadership();
         leaders.endOfEpoch(

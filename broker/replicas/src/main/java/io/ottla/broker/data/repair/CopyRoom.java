@@ -1,5 +1,6 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
@@ -168,9 +169,31 @@ final class CopyRoom {
         if (confirmedEpoch != epoch && partition.leadership().leaderId() >= 0 && turn.steadyMs() >= nextQuestionMs) {
             nextQuestionMs = turn.steadyMs() + QUESTION_PAUSE_MS;
             CutFile file = partition.log().cuts().furthestRepairFile().orElseThrow();
-            tools.follower().askIfLeaderHas(partition, file, has -> confirmedEpoch = has ? epoch : confirmedEpoch);
+            tools.follower().askIfLeaderHas(partition, file, has -> {
+                if (has && partition.leadership().epoch() == epoch) {
+                    confirmUnlessForked(file, epoch);
+                }
+            });
         }
         return confirmedEpoch == epoch;
+    }
+
+    /**
+     * A leader that never had the file's epoch tells the end of an older one. Either compaction has emptied that epoch, or the
+     * leader has other records at its offsets. The batch at the last committed offset shows which.
+     */
+    private void confirmUnlessForked(CutFile file, int epoch) {
+        long lastOffset = file.highWatermark() - 1;
+        if (lastOffset < partition.log().logStartOffset()) {
+            confirmedEpoch = epoch;
+            return;
+        }
+        tools.reads().ranges().read(partition, partition.leadership().leaderId(), lastOffset, 1, answer -> {
+            boolean isSameLog = answer instanceof RangeReads.Sent sent
+                    ? sent.batches().getFirst().partitionLeaderEpoch() >= file.committedEpoch()
+                    : answer == RangeReads.Unsent.FORBIDDEN;
+            confirmedEpoch = isSameLog ? epoch : confirmedEpoch;
+        });
     }
 
     private void dropOld(Runnable then) {

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.TransactionMarker;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -230,6 +233,7 @@ class CostOfReturnTest {
 
     @Test
     void ifRoomRunsOutDuringACopyTheOldFilesGo() {
+        found(0);
         interruptCopyAndLeaveLittleRoom();
 
         partition.start(3);
@@ -241,6 +245,7 @@ class CostOfReturnTest {
 
     @Test
     void theOldFilesStayIfTheOtherReplicasHaveLostTheirRecordsMeanwhile() {
+        found(0);
         interruptCopyAndLeaveLittleRoom();
         partition.configure("unclean.leader.election.enable", "true");
         cluster.log().expectFindings();
@@ -259,8 +264,48 @@ class CostOfReturnTest {
         assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.firstOffset() == 99);
     }
 
-    private void interruptCopyAndLeaveLittleRoom() {
+    @Test
+    void theOldFilesStayIfTheLeaderHasOtherRecordsOfAnOlderEpoch() throws IOException {
         found(0);
+        for (int node : List.of(2, 1)) {
+            cluster.operator().prefer(partition.id(), node);
+            partition.await("the lead has moved", () -> partition.state().leader() == node);
+        }
+        interruptCopyAndLeaveLittleRoom();
+        partition.configure("unclean.leader.election.enable", "true");
+        cluster.log().expectFindings();
+        for (int node : List.of(1, 2)) {
+            replaceLogByLongFork(node);
+        }
+        List.of(1, 2).forEach(node -> cluster.host(node).start());
+        cluster.run(30_000);
+        IntStream.range(0, 20).forEach(key -> partition.append(old(key)));
+
+        partition.start(3);
+        partition.awaitSound();
+
+        assertThat(partition.keys(3)).contains("fork 0");
+        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.firstOffset() == 99);
+    }
+
+    private void replaceLogByLongFork(int node) throws IOException {
+        Path folder = partition.log(node).folder();
+        cluster.host(node).kill();
+        Disk disk = cluster.host(node).disk();
+        for (String name : disk.list(folder)) {
+            if (!name.equals("partition.metadata")) {
+                disk.delete(folder.resolve(name));
+            }
+        }
+        BatchBuilder fork = new BatchBuilder().leaderEpoch(0);
+        IntStream.range(0, 500)
+                .forEach(key -> fork.append(partition.nowMs(), Records.bytes("fork " + key), new byte[1]));
+        try (DiskFile segment = disk.open(folder.resolve("00000000000000000000.log"), Disk.Mode.CREATE)) {
+            segment.write(0, fork.build());
+        }
+    }
+
+    private void interruptCopyAndLeaveLittleRoom() {
         leaveAfter(100);
         absence.compactWithoutIt();
         throttleCopies();
