@@ -7,6 +7,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The jobs that run on one file system, in the order of their beginnings. Any thread may call it. */
 final class DiskBudget {
+    /** The jobs together get at least one of so many parts of the disk's pace. */
+    private static final int PARTS = 4;
+
     private final Queue<DiskJob> running = new ConcurrentLinkedQueue<>();
     private final String volume;
     private final DiskShare share;
@@ -22,6 +25,11 @@ final class DiskBudget {
 
     DiskShare share() {
         return share;
+    }
+
+    /** Counts a job's step, and returns its pause. */
+    long spend(long bytes) {
+        return share.spend(bytes, PARTS * Math.max(1, running.size()));
     }
 
     /** A job enters before it looks at those ahead. So two threads cannot both take the last room. */

@@ -121,6 +121,11 @@ public final class DiskJob {
         return ahead.stream().mapToLong(DiskJob::reservedBytes).sum();
     }
 
+    /** The room that the job has or waits for on a disk. */
+    long wantedBytesOn(DiskBudget disk) {
+        return disk == budget ? reservedBytes() : 0;
+    }
+
     /** A compaction needs its room again for each segment. */
     private long reservedBytes() {
         return kind == JobKind.COMPACTION ? roomBytes : Math.max(0, roomBytes - doneBytes.get());
@@ -130,7 +135,7 @@ public final class DiskJob {
     public long done(long bytes, long steadyMs) {
         doneBytes.addAndGet(bytes);
         pace(bytes, steadyMs);
-        yieldsUntilMs = steadyMs + budget.share().spend(bytes);
+        yieldsUntilMs = steadyMs + budget.spend(bytes);
         stallsAtMs = bytes > 0 ? steadyMs + STALL_MS : stallsAtMs;
         return pauseMs(steadyMs);
     }

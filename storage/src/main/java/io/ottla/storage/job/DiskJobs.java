@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The background jobs of a node. It touches no disk before the first job. Any thread may call it. */
 public final class DiskJobs {
     private static final double UNLIMITED = 1e18;
+    private static final int VOLUME_PER_SHORT_ROOM = 10;
 
     private final Disk disk;
     private final SpaceReserve reserve;
@@ -99,6 +100,20 @@ public final class DiskJobs {
         } catch (IOException unknown) {
             // The job's writes will tell.
             return Long.MAX_VALUE;
+        }
+    }
+
+    /** True if the reserve and the open jobs leave less than a tenth of a data folder's disk. Asks the disk. */
+    public boolean isShortOfRoom(Path logDir) {
+        DiskBudget budget = budgetOf(logDir);
+        long wantedBytes =
+                open.stream().mapToLong(job -> job.wantedBytesOn(budget)).sum();
+        try {
+            Disk.Space space = disk.space(logDir);
+            return space.usableBytes() - reserve.bytesOf(space.totalBytes()) - wantedBytes
+                    < space.totalBytes() / VOLUME_PER_SHORT_ROOM;
+        } catch (IOException unknown) {
+            return true;
         }
     }
 

@@ -35,6 +35,16 @@ public final class DiskShare {
         return bytes <= 0 ? 0 : Math.max(pay(bytes, nowMs), congestedUntilMs - nowMs);
     }
 
+    /**
+     * Like {@link #spend(long)}, but leaves the caller one of so many parts of the rate. Small steps would otherwise get next
+     * to nothing beside large ones. The other work pauses longer instead.
+     */
+    public long spend(long bytes, int parts) {
+        long pauseMs = spend(bytes);
+        long ownMs = (long) Math.ceil(1e3 * bytes * parts / rate.limit());
+        return Math.min(pauseMs, Math.max(ownMs, congestedUntilMs - requests.steadyMs()));
+    }
+
     /** Pauses all work for a moment, because the disk lags behind its writes. */
     public void noteCongested() {
         congestedUntilMs = requests.steadyMs() + CONGESTION_MS;

@@ -119,7 +119,8 @@ final class Backlogs {
                 enter(State.FETCHING, steadyMs);
             }
             OptionalLong lagBytes = one.lagBytes();
-            one.limitFetches(lagBytes.isEmpty() ? SAMPLE_BYTES : Integer.MAX_VALUE);
+            // A batch that is larger than the sample comes only as the first of an answer.
+            one.limitFetches(lagBytes.isEmpty() && state != State.STUCK ? SAMPLE_BYTES : Integer.MAX_VALUE);
             if (state == State.STUCK || lagBytes.orElse(0) <= littleBytes) {
                 leaveQueue();
                 return true;

@@ -35,6 +35,8 @@ final class CopiedPartition {
 
     /** From the last answer with records; 0 before the first. */
     private float bytesPerOffset;
+    /** The smallest lag since the last fetch of limited size, in offsets. */
+    private long lowestLag = Long.MAX_VALUE;
 
     /** Until this steady time, the replica counts as about to join the in-sync replicas. */
     private long joiningUntilMs = Long.MIN_VALUE;
@@ -160,6 +162,15 @@ final class CopiedPartition {
     /** The size of the records in the last answer that was staged. */
     int copiedBytes() {
         return copiedBytes;
+    }
+
+    /** Returns the part of the last answer that has lowered the lag. The rest has only kept up with the producers. */
+    long takeGainedBytes() {
+        long lag = leaderHighWatermark - partition.log().logEndOffset();
+        // The lag that has grown while the replica was parked is history too.
+        long before = askedBytesMax < Integer.MAX_VALUE ? Long.MAX_VALUE : lowestLag;
+        lowestLag = Math.min(before, lag);
+        return Math.min(copiedBytes, (long) ((double) bytesPerOffset * (before - lowestLag)));
     }
 
     /** The high watermark in the leader's last answer. */

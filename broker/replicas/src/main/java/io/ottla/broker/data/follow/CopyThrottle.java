@@ -67,9 +67,13 @@ public final class CopyThrottle {
     }
 
     CatchUpQueue.Claim claimOf(TopicPartition name, long lagBytes) {
+        return new CatchUpQueue.Claim(InternalTopics.contains(name.topic()), copiesOf(name), lagBytes, name);
+    }
+
+    /** The number of replicas in sync. */
+    int copiesOf(TopicPartition name) {
         PartitionRegistration state = views.get().image().topics().partition(name.topic(), name.partition());
-        int copies = state == null ? Integer.MAX_VALUE : state.isr().size();
-        return new CatchUpQueue.Claim(InternalTopics.contains(name.topic()), copies, lagBytes, name);
+        return state == null ? Integer.MAX_VALUE : state.isr().size();
     }
 
     private static boolean isThrottled(TopicPartition replica, ClusterView view) {

@@ -90,12 +90,16 @@ final class LeaderCopy {
         }
         Partition partition = one.partition();
         long pauseMs = throttle.pauseMs(partition.name(), copiedBytes, turn.nowMs());
-        if (one.catchesUp(turn.steadyMs())) {
-            pauseMs = Math.max(pauseMs, partition.log().share().spend(copiedBytes));
+        if (copiedBytes > 0 && one.catchesUp(turn.steadyMs()) && !refusesWrites(partition)) {
+            pauseMs = Math.max(pauseMs, partition.log().share().spend(one.takeGainedBytes()));
         }
         if (pauseMs > 0) {
             backlogs.pausesUntil(partition.id(), turn.steadyMs() + pauseMs);
         }
         return pauseMs;
+    }
+
+    private boolean refusesWrites(Partition partition) {
+        return throttle.copiesOf(partition.name()) < partition.settings().minInSyncReplicas();
     }
 }

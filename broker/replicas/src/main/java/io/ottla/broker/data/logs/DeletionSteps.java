@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.job.DiskJobs;
+import io.ottla.storage.job.DiskShare;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
@@ -30,7 +31,12 @@ final class DeletionSteps {
     /** Freeing blocks costs a disk much less than writing them. So many deleted bytes count as one of other work. */
     private static final int BYTES_PER_PACED_BYTE = 16;
 
-    private static final int UNPAID_BYTES_MAX = 32 << 20;
+    /** Small files pay together. A large one pays in pieces, or it would stop the disk's other work for seconds. */
+    private static final int PAYMENT_BYTES = 32 << 20;
+
+    /** Deletions get at least one of so many parts of the disk's pace, so that they keep up with retention. */
+    private static final int PARTS = 2;
+
     private static final long RETRY_MS = 1_000;
 
     private final Disk disk;
@@ -40,6 +46,9 @@ final class DeletionSteps {
     private final Deque<RunningDeletion> waiting = new ArrayDeque<>();
     private long filesSincePause;
     private long unpaidBytes;
+    /** The data folder of the last deleted file. */
+    private Path unpaidDir;
+
     private boolean pauses;
 
     /** The pause that the disk's share has asked for. */
@@ -61,25 +70,37 @@ final class DeletionSteps {
         while (!waiting.isEmpty() && ((filesSincePause < STEP_FILES && yieldMs == 0) || waiting.size() > WAITING_MAX)) {
             advance(waiting.remove());
         }
-        if (!waiting.isEmpty() && !pauses) {
+        if ((!waiting.isEmpty() || yieldMs > 0) && !pauses) {
             pauses = true;
             // Unlike a task for now, a delayed one does not hold up a stop.
             keeper.later(Math.max(1, yieldMs), () -> {
                 pauses = false;
                 filesSincePause = 0;
                 yieldMs = 0;
+                pay();
                 goOn();
             });
         }
     }
 
-    /** Small files pay together, since each pause also waits for the disk's other work. */
-    private void pay(Path logDir, long bytes) {
-        unpaidBytes += bytes;
-        if (unpaidBytes >= UNPAID_BYTES_MAX) {
-            yieldMs = jobs.shareOf(logDir).spend(unpaidBytes / BYTES_PER_PACED_BYTE);
+    private void pay() {
+        if (unpaidBytes >= PAYMENT_BYTES && isUrgent()) {
             unpaidBytes = 0;
         }
+        while (yieldMs == 0 && unpaidBytes >= PAYMENT_BYTES) {
+            DiskShare share = jobs.shareOf(unpaidDir);
+            unpaidBytes -= PAYMENT_BYTES;
+            yieldMs = share.spend(PAYMENT_BYTES / BYTES_PER_PACED_BYTE, PARTS);
+        }
+    }
+
+    /** All disks share the queue, so any of them can end its pauses. */
+    private boolean isUrgent() {
+        return waiting.size() >= WAITING_MAX
+                || waiting.stream()
+                        .map(running -> running.deletion().logDir())
+                        .distinct()
+                        .anyMatch(jobs::isShortOfRoom);
     }
 
     private void advance(RunningDeletion running) {
@@ -88,9 +109,12 @@ final class DeletionSteps {
                 long beganMs = keeper.nowMs();
                 long bytes = running.next();
                 long files = 1 + bytes / BYTES_PER_FILE;
-                pay(running.deletion().logDir(), bytes);
+
                 filesSincePause += Math.max(files, (keeper.nowMs() - beganMs) * FILES_PER_MS);
                 waiting.addFirst(running);
+                unpaidDir = running.deletion().logDir();
+                unpaidBytes += bytes;
+                pay();
             }
         } catch (Shortage shortage) {
             keeper.later(RETRY_MS, () -> add(running.deletion()));

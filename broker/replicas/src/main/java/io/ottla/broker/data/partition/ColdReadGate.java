@@ -176,16 +176,19 @@ public final class ColdReadGate {
 
     private void readAhead(Partition partition, ColdRead read, PartitionReader reader) {
         if (!open) {
-            timed.runAhead(partition, read, isPaced(partition, read, reader), endOf(partition, read, turn -> {}));
+            timed.runAhead(partition, read, kindOf(partition, read, reader), endOf(partition, read, turn -> {}));
         }
     }
 
-    /** True for background work. The groups of a coordinator wait while it loads its log. */
-    private static boolean isPaced(Partition partition, ColdRead read, PartitionReader reader) {
-        return !read.isOfTail()
-                && !reader.isUrgent(partition)
-                && !reader.isLeaderOf(partition)
-                && !InternalTopics.contains(partition.name().topic());
+    /** The groups of a coordinator wait while it loads its log, so internal topics are urgent. */
+    private static TimedReads.Kind kindOf(Partition partition, ColdRead read, PartitionReader reader) {
+        if (read.isOfTail()
+                || reader.isUrgent(partition)
+                || reader.isLeaderOf(partition)
+                || InternalTopics.contains(partition.name().topic())) {
+            return TimedReads.Kind.UNPACED;
+        }
+        return reader.isReplica() ? TimedReads.Kind.COPY : TimedReads.Kind.REPLAY;
     }
 
     /** The message that ends a read that no reader waits for. */
@@ -241,14 +244,14 @@ public final class ColdReadGate {
 
         /** A reader that is faster than the disk catches up with its read ahead. It must not read the same again. */
         void joinOrBegin() {
-            if (!isPaced(partition, read, reader) || !timed.joinAhead(partition, read, this)) {
+            if (kindOf(partition, read, reader) == TimedReads.Kind.UNPACED || !timed.joinAhead(partition, read, this)) {
                 begin();
             }
         }
 
         void begin() {
             hasBegun = true;
-            timed.runAwaited(partition, read, isPaced(partition, read, reader), this);
+            timed.runAwaited(partition, read, kindOf(partition, read, reader), this);
         }
 
         @Override

@@ -39,6 +39,11 @@ public interface PartitionReader {
         return false;
     }
 
+    /** True for another replica. Its reads from the disk do not queue behind those of clients. */
+    default boolean isReplica() {
+        return false;
+    }
+
     /** The partition is missing, or cannot be read. */
     void failed(ErrorCode error);
 

@@ -33,12 +33,21 @@ final class TimedReads {
     /** The folders with a read that seems stuck. Other reads do not speak for them, since they may find cached pages. */
     private final Set<Path> stuckDirs = new HashSet<>();
 
-    private final Map<Path, HistoryQueue<Read>> queues = new LinkedHashMap<>();
+    private final Map<QueueKey, HistoryQueue<Read>> queues = new LinkedHashMap<>();
 
     /** The newest open read ahead of each partition. */
     private final Map<Partition, Read> aheads = new HashMap<>();
 
     private boolean isLookDue;
+
+    /** Each paced kind has its own queue, so that a replay of many partitions cannot starve a replica. */
+    enum Kind {
+        UNPACED,
+        COPY,
+        REPLAY
+    }
+
+    private record QueueKey(Path dir, Kind kind) {}
 
     private final class Read {
         private final Partition partition;
@@ -90,21 +99,21 @@ final class TimedReads {
     }
 
     /** Runs a read that a client waits for. The shard then gets {@code ended}. */
-    void runAwaited(Partition partition, ColdRead work, boolean isPaced, ShardMessage ended) {
+    void runAwaited(Partition partition, ColdRead work, Kind kind, ShardMessage ended) {
         Read read = new Read(partition, work, ended);
         read.awaitedSinceMs = paces().nowMs();
-        run(read, isPaced);
+        run(read, kind);
     }
 
-    void runAhead(Partition partition, ColdRead work, boolean isPaced, ShardMessage ended) {
+    void runAhead(Partition partition, ColdRead work, Kind kind, ShardMessage ended) {
         Read read = new Read(partition, work, ended);
         aheads.put(partition, read);
-        run(read, isPaced);
+        run(read, kind);
     }
 
     /** Runs a read of a job, which keeps to the disk's pace by itself. */
     void runAside(Partition partition, ColdRead work, ShardMessage ended) {
-        run(new Read(partition, work, ended), false);
+        run(new Read(partition, work, ended), Kind.UNPACED);
     }
 
     /** Sends {@code ended} after the read ahead that may make {@code work} needless. Returns false if there is none. */
@@ -126,15 +135,15 @@ final class TimedReads {
         queues.values().forEach(HistoryQueue::stop);
     }
 
-    private void run(Read read, boolean isPaced) {
+    private void run(Read read, Kind kind) {
         open.add(read);
         if (!isLookDue) {
             isLookDue = true;
             table.shard().sendEvenIfFull(this::lookLater);
         }
         Path dir = FolderPaces.dirOf(read.partition);
-        if (isPaced) {
-            read.queue = queues.computeIfAbsent(dir, this::newQueue);
+        if (kind != Kind.UNPACED) {
+            read.queue = queues.computeIfAbsent(new QueueKey(dir, kind), key -> newQueue(dir));
             read.queue.add(read, read.awaitedSinceMs != NOT_YET);
         } else {
             start(read, threads.forFolder(dir));

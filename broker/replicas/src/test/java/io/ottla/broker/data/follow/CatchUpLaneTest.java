@@ -172,6 +172,42 @@ class CatchUpLaneTest {
         assertThat(nextRequest()).containsEntry("e", 1 << 20).doesNotContainKey("f");
     }
 
+    @Test
+    void onlyTheGainOnABusyLeaderIsPaced() {
+        farBehind("a");
+        Partition partition = broker.partition("a", 0);
+        partition.log().share().noteCongested();
+
+        for (int i = 0; i < 10; i++) {
+            send(history, partition, FAR + 10);
+            assertThat(history.fetches).hasSize(1);
+        }
+        send(history, partition, FAR + 10);
+
+        assertThat(history.fetches).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatWritesNeedIsNotPaced() {
+        Partition partition = outOfSync("a", "min.insync.replicas", "2");
+        partition.log().share().noteCongested();
+
+        send(history, partition, FAR);
+
+        assertThat(history.fetches).hasSize(1);
+    }
+
+    @Test
+    void aSampleGrowsIfNoBatchFitsIntoIt() {
+        outOfSync("a");
+        broker.advance(7_000);
+
+        history.answer(new PartitionData().highWatermark(FAR));
+        broker.settle();
+
+        assertThat(history.asked().partitionMaxBytes()).isEqualTo(1 << 20);
+    }
+
     @ParameterizedTest
     @CsvSource({"1000, 10000000, 512", "10000, 10000000, 512", "100, 700, 11"})
     void aTurnAppendsLittleHistoryAndRollsOnce(int batches, String segmentBytes, int batchesInTurn) {

@@ -76,7 +76,12 @@ final class FetchPart implements PartitionReader {
 
     @Override
     public boolean isUrgent(Partition partition) {
-        return shard.isFromInSyncFollower(partition);
+        return shard.isFromNeededFollower(partition);
+    }
+
+    @Override
+    public boolean isReplica() {
+        return shard.isFromReplica();
     }
 
     @Override

@@ -115,8 +115,14 @@ final class ShardFetch {
         return terms.isFromLeader(partition, asked);
     }
 
-    boolean isFromInSyncFollower(Partition partition) {
-        return terms.fromFollower() && ReplicatedPartitions.countsAsInSync(partition, terms.follower());
+    /** True for a follower that is in sync, or without which the partition refuses writes. */
+    boolean isFromNeededFollower(Partition partition) {
+        return terms.fromFollower()
+                && (ReplicatedPartitions.countsAsInSync(partition, terms.follower()) || !partition.isInSyncEnough());
+    }
+
+    boolean isFromReplica() {
+        return terms.fromFollower() || terms.isForRepair();
     }
 
     boolean isForRepair() {
