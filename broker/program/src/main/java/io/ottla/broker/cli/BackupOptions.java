@@ -183,8 +183,9 @@ final class BackupOptions {
     static long timeMs(String text) {
         try {
             var format = DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneOffset.UTC);
-            // Logs and 'date' write blanks, UTC for Z, and offsets without a colon.
+            // Logs and 'date' write blanks, a decimal comma, UTC for Z, and offsets without a colon.
             String iso = text.strip()
+                    .replace(',', '.')
                     .replaceFirst("^([\\d-]+) +", "$1T")
                     .replaceFirst(" *UTC$", "Z")
                     .replaceFirst(" *([+-]\\d\\d):?(\\d\\d)$", "$1:$2");

@@ -154,7 +154,8 @@ final class MirrorProgram extends ClientCommand {
                         .converters(MirrorProgram::seconds)
                         .build())
                 .addOption(acceptance("What may stay behind, as a refusal names it; separated by commas."))
-                .addOption(flag(DRY_RUN, "Only lists what has arrived and what is missing."))
+                .addOption(flag(
+                        DRY_RUN, "Only lists what has arrived and what is missing; with --now, what would be lost."))
                 .addOption(flag(NOW, "After a disaster: does not wait, and says what is lost."))
                 .addOption(
                         flag(PREPARE, "Only makes producers retry in place of an error, so that they can move first."))
@@ -298,20 +299,28 @@ final class MirrorProgram extends ClientCommand {
     }
 
     private void promote(Promotion promotion, ParseResult parsed) throws IOException, InterruptedException {
-        List<String> ways = Stream.of(NOW, PREPARE, CANCEL, DRY_RUN)
+        List<String> ways = Stream.of(NOW, PREPARE, CANCEL)
                 .filter(way -> parsed.matchedOptionValue(way, false))
                 .toList();
         if (ways.size() + (parsed.hasMatchedOption(QUIET) ? 1 : 0) > 1) {
             throw new ParameterException(
                     parsed.commandSpec().commandLine(),
-                    "give only one of " + String.join(", ", NOW, PREPARE, CANCEL, DRY_RUN, QUIET));
+                    "give only one of " + String.join(", ", NOW, PREPARE, CANCEL, QUIET));
         }
-        switch (ways.isEmpty() ? QUIET : ways.getFirst()) {
-            case NOW -> promotion.now();
-            case PREPARE -> promotion.prepare();
-            case CANCEL -> promotion.cancel();
-            case DRY_RUN -> promotion.rehearse();
-            default -> promotion.planned(parsed.matchedOptionValue(QUIET, QUIET_SECONDS) * 1000);
+        String way = ways.isEmpty() ? QUIET : ways.getFirst();
+        if (parsed.matchedOptionValue(DRY_RUN, false)) {
+            switch (way) {
+                case NOW -> promotion.rehearseNow();
+                case CANCEL -> promotion.rehearseCancel();
+                default -> promotion.rehearse();
+            }
+        } else {
+            switch (way) {
+                case NOW -> promotion.now();
+                case PREPARE -> promotion.prepare();
+                case CANCEL -> promotion.cancel();
+                default -> promotion.planned(parsed.matchedOptionValue(QUIET, QUIET_SECONDS) * 1000);
+            }
         }
         output.json(promotion::toJson);
     }

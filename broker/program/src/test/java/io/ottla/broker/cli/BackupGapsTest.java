@@ -77,6 +77,16 @@ class BackupGapsTest extends TwoBackupSites {
     }
 
     @Test
+    void aTopicWithoutStateIsLeftOutWithoutAWarning() throws Exception {
+        old.site.create("logs", Map.of());
+        old.site.commit("billing", "logs", new OffsetAndMetadata(0));
+
+        assertNamed("topic:logs", old.succeed("create", "--exclude", "logs"));
+
+        assertThat(status(old)).doesNotContain("backup-gaps");
+    }
+
+    @Test
     void aNewClusterWithTheSameIdNeitherHidesNorPrunesTheOldOne() throws Exception {
         old.succeed("create");
         fresh.succeed("create");

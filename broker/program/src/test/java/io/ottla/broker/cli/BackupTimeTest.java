@@ -6,6 +6,7 @@ import io.ottla.broker.backup.job.Shown;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +42,12 @@ class BackupTimeTest {
         backup.close();
     }
 
-    @Test
-    void aRunThatCopiedLaterRecordsIsNotTakenUnasked() throws Exception {
+    private void createCompacted() throws Exception {
         site.create("keys", Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0"));
-        String earlier = Shown.time(past.nowMs());
-        past.create();
+    }
+
+    /** Returns the time of a point whose run has to copy a record from 2 s later. */
+    private long saveWithLateKey() throws Exception {
         Await.until(() -> site.send("keys", "k") > 0 && !backup.read("keys").contains("0=k"));
         past.sleep(60_000);
         long beganMs = past.nowMs();
@@ -54,6 +56,15 @@ class BackupTimeTest {
             site.send("keys", "late");
         });
         past.create();
+        return beganMs;
+    }
+
+    @Test
+    void aRunThatCopiedLaterRecordsIsNotTakenUnasked() throws Exception {
+        createCompacted();
+        String earlier = Shown.time(past.nowMs());
+        past.create();
+        long beganMs = saveWithLateKey();
         String ended = Shown.time(beganMs + 2_000);
 
         assertThat(backup.fail("restore", "--topic", "keys=all", "--to-datetime", Shown.time(beganMs)))
@@ -66,6 +77,42 @@ class BackupTimeTest {
         backup.succeed("restore", "--topic", "keys=all", "--to-datetime", ended);
         assertThat(backup.read("all").getLast()).endsWith("late");
         backup.succeed("restore", "--topic", "orders=other", "--to-datetime", Shown.time(beganMs));
+    }
+
+    @Test
+    void laterRecordsOfAnotherTopicDoNotRuleOutAPoint() throws Exception {
+        createCompacted();
+        long beganMs = saveWithLateKey();
+
+        backup.succeed("restore", "--topic", "orders=copy", "--to-datetime", Shown.time(beganMs + 1_000));
+
+        assertThat(backup.read("copy")).containsExactly("0=a");
+    }
+
+    @Test
+    void theTimeThatIsAdvisedForALongRunSelectsIt() throws Exception {
+        createCompacted();
+        String ended = Shown.time(saveWithLateKey() + 2_000);
+        backup.delete("keys");
+        createCompacted();
+        backup.succeed("create");
+
+        assertThat(backup.fail("restore", "--topic", "keys=copy"))
+                .contains("deleted topic, use --to-datetime " + ended);
+        assertThat(backup.succeed("list", "--json")).contains("\"endTime\":\"" + ended);
+        backup.succeed("restore", "--topic", "keys=copy", "--to-datetime", ended);
+        assertThat(backup.read("copy").getLast()).endsWith("late");
+    }
+
+    @Test
+    void aFutureTimeThatNoMissingZoneExplainsTakesTheNewestPoint() throws Exception {
+        past.create();
+        OffsetDateTime soon = OffsetDateTime.now(ZoneOffset.ofHours(-5)).plusMinutes(10);
+
+        for (String time : List.of(soon.toString(), soon.toInstant().toString(), "9999-12-31 23:59:59,999")) {
+            assertThat(backup.succeed("restore", "--topic", "orders=copy", "--to-datetime", time))
+                    .contains("in the future");
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -72,6 +73,9 @@ class CommandNamesTest {
         Await.until(() -> !new SavedState(cluster.bucket).topics().isEmpty());
         run(0, "remote", "restore", config);
         assertThat(run(1, "remote", "restore", "--config=" + wrong)).contains("ottla backup restore");
+        Files.writeString(wrong, "\nrsm.config.key.prefix=prod/", StandardOpenOption.APPEND);
+        assertThat(run(1, "remote", "restore", "--config=" + wrong)).contains("ottla backup restore");
+        assertThat(run(1, "backup", "restore", "--path=" + folder)).contains("ottla remote restore");
         assertThat(run(2, "restore", path)).contains("ottla backup restore");
         run(0, "backup", "restore", path, "--topic=orders=copy");
         assertThat(run(0, "remote", "restore", "--help")).contains("Usage: ottla remote restore", "--take-over");

@@ -103,6 +103,19 @@ class MirrorStockTest {
     }
 
     @Test
+    void eachWayOfAPromotionHasADryRun() throws Exception {
+        sites.succeed("start", "old", "--topics", "in");
+
+        sites.succeed("promote", "old", "--prepare", "--dry-run");
+        assertThat(sites.succeed("promote", "old", "--now", "--dry-run")).contains("in: ", "Nothing was changed");
+        assertThat(mirror.config("in", "ottla.mirror.state")).isEqualTo("copying");
+
+        sites.succeed("promote", "old", "--prepare");
+        assertThat(sites.succeed("promote", "old", "--cancel", "--dry-run")).contains("1 topic", "Nothing was changed");
+        Await.until(() -> mirror.config("in", "ottla.mirror.state").equals("promoting"));
+    }
+
+    @Test
     void aRegistryOfThisClusterDoesNotStandForThatOfTheSource() throws Exception {
         source.create("_schemas", Map.of("cleanup.policy", "compact"));
         mirror.create("_schemas", Map.of("cleanup.policy", "compact"));

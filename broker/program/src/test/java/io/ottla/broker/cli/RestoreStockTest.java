@@ -117,7 +117,10 @@ class RestoreStockTest extends TwoBackupSites {
     void recordsDoNotArriveBesideOtherSchemas() throws Exception {
         addSchemas(old, "paid");
         old.succeed("create");
-        assertThat(refusal("--topic", "orders")).contains("topic:_schemas");
+        assertThat(fresh.succeed("restore", "--topic", "orders=copy")).contains("[topic:_schemas]");
+        try (var withRegistry = new BackupSite(old.folder, Map.of(SchemasOption.KEY, "127.0.0.1:0"))) {
+            assertThat(withRegistry.fail("restore", "--topic", "orders")).contains("--accept topic:_schemas");
+        }
         addSchemas(fresh, "refunded");
         assertThat(refusal("--exclude", "_schemas")).contains("another topic of that name");
 

@@ -107,10 +107,20 @@ class TieredStockTest {
 
     @Test
     void theIdsOfLostSchemasAreNotGivenAgain() throws Exception {
+        fresh.close();
+        fresh = new BrokerOnBucket(folder, settings -> settings.set(SchemasOption.KEY, "127.0.0.1:0"));
         assertRefused("--topic=orders", "topic:_schemas");
         var result = fresh.restore("--topic=orders,_schemas");
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("_schemas comes back empty");
+    }
+
+    @Test
+    void aClusterWithoutARegistryTakesChosenTopics() throws Exception {
+        var result = fresh.restore("--topic=orders");
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("[topic:_schemas]");
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param pointMs the time of a complete point
  * @param maxAgeMs the age above which the point is too old, or {@link #NO_LIMIT}
- * @param gaps the names of the point's gaps that the operator can close. The metadata has only the first few
+ * @param gaps the names of the point's gaps of which the cluster warns. The metadata has only the first few
  * @param limits the names of its other gaps
  */
 public record BackupMark(long pointMs, long maxAgeMs, List<String> gaps, List<String> limits) {

@@ -39,6 +39,11 @@ public record Outline(
         return timeMs + overrun.ms();
     }
 
+    /** The value of {@code --to-datetime} that takes this point with all its records. */
+    public long selectingMs() {
+        return overrun.topics().isEmpty() ? timeMs : endMs();
+    }
+
     /** The size of the point's packs. Other points share most of them. */
     public long bytes() {
         return indexes.stream().mapToLong(Index::packBytes).sum();

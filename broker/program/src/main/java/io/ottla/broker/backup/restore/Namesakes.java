@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -39,8 +40,8 @@ record Namesakes(BackupStore store, Wish wish) {
         }
         List<String> found = find(chosen, earlier);
         if (!found.isEmpty()) {
-            throw new LastingException(
-                    String.join("; ", found) + ". For the newer one, use --to-datetime " + Shown.time(chosen.timeMs()));
+            throw new LastingException(String.join("; ", found) + ". For the newer one, use --to-datetime "
+                    + Shown.time(chosen.selectingMs()));
         }
     }
 
@@ -70,23 +71,28 @@ record Namesakes(BackupStore store, Wish wish) {
         for (int i = 0; i < earlier.size() && !open.isEmpty(); i++) {
             String time = Shown.time(RunId.timeMsOf(earlier.get(i)));
             store.job().progress(() -> "searching for deleted topics with the same names, at " + time);
-            idsIn(earlier.get(i)).forEach((name, id) -> {
-                if (!id.equals(chosen.topicIds().get(name)) && open.remove(name)) {
-                    found.add(
-                            name + " was deleted and created again. For the deleted topic, use --to-datetime " + time);
-                }
-            });
+            outlineOf(earlier.get(i))
+                    .ifPresent(point -> point.topicIds().forEach((name, id) -> {
+                        if (!id.equals(chosen.topicIds().get(name)) && open.remove(name)) {
+                            found.add(name + " was deleted and created again. For the deleted topic, use --to-datetime "
+                                    + Shown.time(point.selectingMs()));
+                        }
+                    }));
         }
         return found;
     }
 
-    /** Damage in an older point must not keep a good one from being restored. */
     private Map<String, Uuid> idsIn(String key) throws IOException, InterruptedException {
+        return outlineOf(key).map(Outline::topicIds).orElse(Map.of());
+    }
+
+    /** Damage in an older point must not keep a good one from being restored. */
+    private Optional<Outline> outlineOf(String key) throws IOException, InterruptedException {
         try {
-            return store.outline(key).map(Outline::topicIds).orElse(Map.of());
+            return store.outline(key);
         } catch (DamageException damage) {
             store.job().say("An older point is not searched, since " + damage.getMessage() + ".");
-            return Map.of();
+            return Optional.empty();
         }
     }
 }

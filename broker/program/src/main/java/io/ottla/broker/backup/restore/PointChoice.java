@@ -91,21 +91,21 @@ record PointChoice(BackupStore store, Wish wish) {
         String refusal = "the point " + Shown.time(point.timeMs()) + " lacks records of " + Names.shown(lacking)
                 + "; take it by --accept-incomplete";
         for (String key : keys) {
-            if (isComplete(key)) {
-                throw new LastingException(
-                        refusal + ", or the last complete one by --to-datetime " + Shown.time(RunId.timeMsOf(key)));
+            Optional<Outline> complete = ifComplete(key);
+            if (complete.isPresent()) {
+                throw new LastingException(refusal + ", or the last complete one by --to-datetime "
+                        + Shown.time(complete.get().selectingMs()));
             }
         }
         throw new LastingException(refusal);
     }
 
-    private boolean isComplete(String key) throws IOException, InterruptedException {
+    private Optional<Outline> ifComplete(String key) throws IOException, InterruptedException {
         try {
             return store.outline(key)
-                    .filter(point -> flawOf(point).isEmpty() && lackingIn(point).isEmpty())
-                    .isPresent();
+                    .filter(point -> flawOf(point).isEmpty() && lackingIn(point).isEmpty());
         } catch (DamageException damage) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -130,6 +130,6 @@ record PointChoice(BackupStore store, Wish wish) {
         if (wanted.isEmpty() || !missing.isEmpty()) {
             return Optional.of("has no topic " + (wanted.isEmpty() ? "to restore" : Names.shown(missing)));
         }
-        return limit().flatMap(limit -> limit.flawOf(point));
+        return limit().flatMap(limit -> limit.flawOf(point, wish));
     }
 }

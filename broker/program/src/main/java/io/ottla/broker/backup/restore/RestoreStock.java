@@ -122,7 +122,9 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
         String advice = isWhole() ? "Take such a topic out of --exclude." : "Add such a topic to --topic.";
         var needs = NeededTopics.among(left.keySet(), carried, groups, SavedGroup.deadLetterTopicsOf(point.groups()));
         for (NeededTopics.Need need : needs.values()) {
-            stock.checkNeeded(need.gap("is not restored", advice), left.get(need.topic()), mayRefuse);
+            // The schemas stay in the backup, and can follow until the cluster gets a registry.
+            boolean canWait = need.topic().equals(SchemaTopic.NAME) && !stock.mayHaveRegistry();
+            stock.checkNeeded(need.gap("is not restored", advice), left.get(need.topic()), mayRefuse && !canWait);
         }
     }
 

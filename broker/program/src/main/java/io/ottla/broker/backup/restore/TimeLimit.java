@@ -4,7 +4,6 @@ import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Overrun;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
@@ -14,23 +13,30 @@ import java.util.Optional;
 
 /** The time that the user has given for a restore. A point's own time names that point, and any other limits the records. */
 record TimeLimit(Job job, long untilMs) {
+    /** The present time may come from a clock that is ahead by this much. */
+    private static final long CLOCK_AHEAD_MAX_MS = 15 * 60_000;
+
+    /** No time zone is further ahead of UTC. */
+    private static final long ZONE_AHEAD_MAX_MS = 14 * 3_600_000;
+
     /** A local time without its zone would often take the newest point, with the records that are to be left out. */
     void checkIsPast(List<String> points) throws LastingException {
         if (points.stream().anyMatch(key -> RunId.timeMsOf(key) == untilMs)) {
             return;
         }
-        long agoMs = job.clock().nowMs() - untilMs;
-        if (agoMs < -Limits.CLOCK_SKEW_MAX_MS) {
-            throw new LastingException(
-                    "--to-datetime is " + Shown.time(untilMs) + ", which lies " + Words.span(-agoMs)
-                            + " in the future. Give a local time its zone, as in 14:30+02:00. For the newest point, leave the option out");
+        long aheadMs = untilMs - job.clock().nowMs();
+        String meaning = "--to-datetime is " + Shown.time(untilMs) + " in UTC, " + Words.span(Math.abs(aheadMs))
+                + (aheadMs > 0 ? " in the future." : " ago.");
+        if (aheadMs > CLOCK_AHEAD_MAX_MS && aheadMs <= ZONE_AHEAD_MAX_MS) {
+            throw new LastingException(meaning
+                    + " Give a local time its zone, as in 14:30+02:00. For the newest point, leave the option out");
         }
-        job.say("--to-datetime is " + Shown.time(untilMs) + " in UTC, " + Words.span(Math.max(0, agoMs)) + " ago.");
+        job.say(aheadMs > 0 ? "Warning: " + meaning + " So it leaves out no saved record." : meaning);
     }
 
-    /** Rules out a point whose run went on after the limit. */
-    Optional<String> flawOf(Outline point) {
-        return point.endMs() <= untilMs || point.timeMs() == untilMs
+    /** Rules out a point that may have records of the wanted topics from after the limit. */
+    Optional<String> flawOf(Outline point, Wish wish) {
+        return point.timeMs() + point.overrun().msOf(wish::needs) <= untilMs || point.timeMs() == untilMs
                 ? Optional.empty()
                 : Optional.of("may have records from after that time; --to-datetime " + Shown.time(point.endMs())
                         + " takes it");

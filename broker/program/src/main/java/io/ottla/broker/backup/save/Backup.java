@@ -180,8 +180,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         Map<Boolean, List<String>> names = point.stock().gaps().stream()
                 .filter(gap -> !gap.isAmong(order.selection().accepted()))
                 .collect(Collectors.partitioningBy(
-                        SourceStock::isUnavoidable, Collectors.mapping(Gap::name, Collectors.toList())));
-        return new BackupMark(point.timeMs(), maxAgeMs, names.get(false), names.get(true));
+                        SourceStock::needsWarning, Collectors.mapping(Gap::name, Collectors.toList())));
+        return new BackupMark(point.timeMs(), maxAgeMs, names.get(true), names.get(false));
     }
 
     private long lastMaxAgeMs(int coordinator, String action) throws IOException {

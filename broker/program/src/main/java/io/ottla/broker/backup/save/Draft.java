@@ -147,15 +147,17 @@ final class Draft {
     /** Leaves out the schemas, which are copied last on purpose. */
     private Overrun overrun() {
         List<LogTask> logs = tasks(task -> !task.name.topic().equals(SchemaTopic.NAME));
+        List<String> late = logs.stream()
+                .filter(LogTask::hasLateRecords)
+                .map(task -> task.name.topic())
+                .distinct()
+                .toList();
         return new Overrun(
-                logs.stream()
-                        .mapToLong(task -> task.writtenByMs() - run.timeMs())
-                        .reduce(0, Math::max),
-                logs.stream()
-                        .filter(LogTask::hasLateRecords)
-                        .map(task -> task.name.topic())
-                        .distinct()
-                        .toList());
+                overrunMs(logs.stream()), late, overrunMs(logs.stream().filter(task -> !task.hasLateRecords())));
+    }
+
+    private long overrunMs(Stream<LogTask> logs) {
+        return logs.mapToLong(task -> task.writtenByMs() - run.timeMs()).reduce(0, Math::max);
     }
 
     private SavedStock stockAfterCopying() {

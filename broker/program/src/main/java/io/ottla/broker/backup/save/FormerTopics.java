@@ -74,7 +74,7 @@ record FormerTopics(BrokerCalls brokers, BackupStore store, Map<String, Uuid> sh
                 List.of(),
                 "the cluster has lost all saved topics at once, or is a new one with the same id. It lacks the former "
                         + Names.shown(lost),
-                "Their last point is kept. Restore it by --to-datetime " + Shown.time(point.timeMs()) + "."));
+                "Their last point is kept. Restore it by --to-datetime " + Shown.time(point.selectingMs()) + "."));
     }
 
     private Optional<Outline> outline(String key) throws IOException, InterruptedException {

@@ -73,8 +73,13 @@ final class SourceStock {
         saved.forEach(topic -> savedNames.add(topic.name()));
     }
 
+    /** True for a gap of which the cluster warns. A topic without state may well be left out on purpose. */
+    static boolean needsWarning(Gap gap) {
+        return gap.is(Gap.Kind.TOPIC) ? NeededTopics.holdsState(gap.subject()) : !isUnavoidable(gap);
+    }
+
     /** True for a gap that no option and no right can close. */
-    static boolean isUnavoidable(Gap gap) {
+    private static boolean isUnavoidable(Gap gap) {
         return gap.is(Gap.Kind.PASSWORDS) || gap.is(Gap.Kind.DELAYED);
     }
 

@@ -47,7 +47,8 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
         Bucket tiered = new Bucket(objects, new RemoteKeys(prefix));
         throw new LastingException(
                 tiered.owner().isEmpty() && tiered.topics().isEmpty()
-                        ? "there is no backup: " + missing(LABEL) + "; check --path"
+                        ? "there is no backup: " + missing(LABEL)
+                                + "; check --path. For tiered storage, see 'ottla remote restore'"
                         : "--path names the store of tiered storage, where " + missing(LABEL)
                                 + "; for its topics, run 'ottla remote restore --config FILE' with a broker's settings");
     }

@@ -45,7 +45,13 @@ public final class Listing {
     private record Identity(String name, Uuid id) {}
 
     private record Row(
-            long timeMs, List<String> topics, int partitions, long bytes, List<String> problems, List<Gap> gaps) {
+            long timeMs,
+            long endMs,
+            List<String> topics,
+            int partitions,
+            long bytes,
+            List<String> problems,
+            List<Gap> gaps) {
         String text() {
             String state = problems.isEmpty()
                     ? "complete"
@@ -62,6 +68,7 @@ public final class Listing {
                     .put("time", Shown.time(timeMs))
                     .put("timeMs", timeMs)
                     .put("complete", problems.isEmpty())
+                    .put("endTime", Shown.time(endMs))
                     .putTexts("topics", topics)
                     .put("partitions", partitions)
                     .put("bytes", bytes)
@@ -105,6 +112,7 @@ public final class Listing {
         boolean areSame = !rows.isEmpty() && rows.getLast().topics().equals(names);
         rows.add(new Row(
                 point.timeMs(),
+                point.endMs(),
                 areSame ? rows.getLast().topics() : names,
                 point.partitions(),
                 point.bytes(),

@@ -111,6 +111,11 @@ public final class Promotion {
                                 + " goes on, and producers get an error.");
     }
 
+    public void rehearseCancel() throws IOException {
+        check();
+        say.accept("The copying of " + Words.some(open().size(), "topic") + " would go on. Nothing was changed.");
+    }
+
     private void moveAll(TopicMirror.State state) throws IOException, InterruptedException {
         cluster.patiently(() -> move(open(), state));
     }
@@ -121,15 +126,26 @@ public final class Promotion {
         cluster.patiently(this::endChoice);
         cluster.patiently(() -> {
             List<MirrorCluster.Topic> topics = open();
-            if (!topics.isEmpty() && lastReports.isEmpty()) {
-                Survey survey = cluster.survey(MirrorField.Extras.STOCK);
-                remember(survey, topics);
-                stock.tellLast(survey, topics);
-                Losses.of(topics, survey, source, clock.nowMs()).forEach(say);
-            }
+            tellLosses(topics);
             move(topics, TopicMirror.State.PROMOTED);
         });
         tellEnd();
+    }
+
+    /** Says what {@link #now} would lose. */
+    public void rehearseNow() throws IOException, InterruptedException {
+        check();
+        cluster.patiently(() -> tellLosses(open()));
+        say.accept("Nothing was changed.");
+    }
+
+    private void tellLosses(List<MirrorCluster.Topic> topics) throws IOException {
+        if (!topics.isEmpty() && lastReports.isEmpty()) {
+            Survey survey = cluster.survey(MirrorField.Extras.STOCK);
+            remember(survey, topics);
+            stock.tellLast(survey, topics);
+            Losses.of(topics, survey, source, clock.nowMs()).forEach(say);
+        }
     }
 
     /** Promotes when the mirrors have all records and offsets. Waits as long as that takes. */

@@ -66,9 +66,11 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, List<SavedOf
                 NeededTopics.among(left, tiered, readers, Map.of()).values()) {
             if (!names.contains(need.topic())) {
                 stock.checkNeeded(
-                        need.gap("is not restored", "Restore such a topic too, and name it if you use --topic."),
+                        need.gap(
+                                "is not restored",
+                                "If a backup has such a topic, restore it from there first. Otherwise add it to --topic."),
                         ids.get(need.topic()),
-                        createsSome && need.topic().equals(SchemaTopic.NAME));
+                        createsSome && need.topic().equals(SchemaTopic.NAME) && stock.mayHaveRegistry());
             } else if (!stock.has(need.topic())) {
                 stock.add(
                         need.gap("comes back empty", "Only a backup or a mirror has the records of such a topic."),

@@ -68,7 +68,8 @@ public final class Restore {
         Optional<String> otherOwner = bucket.owner().filter(owner -> !owner.equals(clusterId));
         TopicChoice choice = new TopicChoice(bucket, target, report);
         if (order.topics().isEmpty() && choice.allNames().isEmpty() && !(order.takesOver() && otherOwner.isPresent())) {
-            throw new LastingException("the bucket has no topics; check its name and rsm.config.key.prefix");
+            throw new LastingException(
+                    "the bucket has no topics; check its name and rsm.config.key.prefix. For a backup, see 'ottla backup restore'");
         }
         TopicCreation creation = new TopicCreation(target, random, report);
         List<Chosen> chosen = plan(order.topics(), choice, creation);

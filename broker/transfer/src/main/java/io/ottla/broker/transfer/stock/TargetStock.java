@@ -3,6 +3,7 @@ package io.ottla.broker.transfer.stock;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
@@ -11,6 +12,7 @@ import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
@@ -36,6 +38,8 @@ import java.util.stream.Collectors;
 public final class TargetStock {
     private static final Set<String> STATES_WITHOUT_MEMBERS = Set.of("empty", "dead");
     private static final String ADVICE_ON_RIGHTS = "Grant that, or log in as a super user by --command-config.";
+
+    private static final String REGISTRY_KEY = "ottla.schemas.listener";
 
     private final BrokerCalls brokers;
     private final MissingRights rights;
@@ -94,6 +98,20 @@ public final class TargetStock {
                                     + gap.advice()),
                     mayRefuse);
         }
+    }
+
+    /**
+     * False if no registry here could give the ids of restored records to other schemas. Ottla's creates its topic for the
+     * first schema, and others do so when they start.
+     */
+    public boolean mayHaveRegistry() throws IOException {
+        List<ConfigResource> all = metadata.brokers().stream()
+                .map(broker -> ConfigResource.broker(broker.nodeId()))
+                .toList();
+        return has(SchemaTopic.NAME)
+                || Configs.describe(brokers, all, List.of(REGISTRY_KEY)).stream()
+                        .anyMatch(reply ->
+                                !reply.isOk() || !reply.value().entries().isEmpty());
     }
 
     /** Checks the rights on the cluster, and on the topics that the restore describes, reads and configures. */

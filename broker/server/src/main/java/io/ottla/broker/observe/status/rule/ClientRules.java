@@ -103,8 +103,9 @@ final class ClientRules {
 
     private static Optional<Finding> limitsOfBackup(ClusterState state) {
         return ofGaps(Kind.BACKUP_LIMITS, state, BackupMark::limits)
-                .map(found -> found.because("No backup can read passwords, or delayed records before they are due.")
-                        .remedy("'ottla backup list' has the details. Keep passwords in another place."));
+                .map(found -> found.because(
+                                "Its options leave out topics that groups use, or it cannot read passwords and delayed records.")
+                        .remedy("'ottla backup list' has the details. Keep what you need of these in another place."));
     }
 
     private static Optional<Finding> ofGaps(Kind kind, ClusterState state, Function<BackupMark, List<String>> gaps) {
