@@ -27,6 +27,9 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
     /** A cluster with mirrors gives out no producer ids below this one. Those of Kafka stay far lower. */
     public static final long PRODUCER_ID_MIN = 1L << 40;
 
+    /** The limit of such a cluster's first id. Random gaps between later blocks need room up to 2^52. */
+    public static final long FIRST_PRODUCER_ID_MAX = 1L << 51;
+
     /** The source of a topic that {@code ottla backup restore} feeds. Names in the settings are in lower case. */
     public static final String BACKUP = "BACKUP";
 
@@ -88,6 +91,12 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
          */
         public boolean isOfOwnPast(int epoch) {
             return epoch < Era.startBefore(Era.startBefore(firstEpoch));
+        }
+
+        /** Returns the keys that put a topic with this source into a state. The caller may add others. */
+        public Map<String, String> keysFor(State state) {
+            return new TreeMap<>(
+                    Map.of(OttlaConfigKeys.MIRROR_SOURCE, text(), OttlaConfigKeys.MIRROR_STATE, state.id()));
         }
 
         public String text() {

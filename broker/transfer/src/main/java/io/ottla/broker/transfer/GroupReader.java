@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.Leaders.Leader;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -37,8 +38,6 @@ public final class GroupReader {
     private final List<IOException> doubts = new ArrayList<>();
 
     public record Group(Groups.Listed listed, List<GroupOffsets.Row> rows) {}
-
-    private record Leader(int brokerId, int epoch) {}
 
     public GroupReader(BrokerCalls brokers, Predicate<String> isWanted, SourceReader.Sink<Group> sink) {
         this.brokers = brokers;

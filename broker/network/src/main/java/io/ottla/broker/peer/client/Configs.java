@@ -114,6 +114,13 @@ public final class Configs {
         return all;
     }
 
+    /** The edits that set these values. */
+    public static List<AlterableConfig> setting(Map<String, String> values) {
+        return values.keySet().stream()
+                .map(key -> Edit.SET.of(key, values.get(key)))
+                .toList();
+    }
+
     /** Makes all edits at once, or only checks them. */
     public static Reply<Void> change(
             BrokerCalls brokers, ConfigResource resource, List<AlterableConfig> edits, boolean validateOnly)

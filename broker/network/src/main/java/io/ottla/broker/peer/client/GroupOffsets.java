@@ -47,6 +47,11 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
      * @param next the first offset that the group has not dealt with; -1 if it has none, or after an error
      */
     public record Offset(TopicPartition partition, Uuid topicId, long next, String metadata) {
+        /** The same, at another offset. */
+        public Offset at(long otherNext) {
+            return new Offset(partition, topicId, otherNext, metadata);
+        }
+
         /** @param names returns the name for a topic's id, or null */
         public Optional<TopicPartition> named(Function<Uuid, String> names) {
             return Optional.ofNullable(partition.topic().isEmpty() ? names.apply(topicId) : partition.topic())

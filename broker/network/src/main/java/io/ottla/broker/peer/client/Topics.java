@@ -23,6 +23,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Describes, creates and deletes topics. Each description also lists the running brokers, and none creates a topic. */
 public final class Topics {
@@ -94,6 +96,13 @@ public final class Topics {
         return brokers.ask(BrokerCalls.ANY, request.allowAutoTopicCreation(false), MetadataResponse.class);
     }
 
+    /** The ids of all topics in a description, by name. */
+    public static Map<String, Uuid> ids(MetadataResponse metadata) {
+        Map<String, Uuid> ids = new TreeMap<>();
+        metadata.topics().forEach(topic -> ids.put(topic.name(), topic.topicId()));
+        return ids;
+    }
+
     /** The partitions of all topics in a description. */
     public static Map<TopicPartition, MetadataResponsePartition> partitions(MetadataResponse metadata) {
         Map<TopicPartition, MetadataResponsePartition> partitions = new LinkedHashMap<>();
@@ -136,6 +145,13 @@ public final class Topics {
      */
     public static Map<String, Reply<Void>> grow(
             BrokerCalls brokers, Map<String, Integer> counts, int timeoutMs, boolean validateOnly) throws IOException {
+        return grow(brokers, counts, request -> request.timeoutMs(timeoutMs).validateOnly(validateOnly));
+    }
+
+    /** @param options completes each request */
+    public static Map<String, Reply<Void>> grow(
+            BrokerCalls brokers, Map<String, Integer> counts, UnaryOperator<CreatePartitionsRequest> options)
+            throws IOException {
         Map<String, Reply<Void>> replies = new LinkedHashMap<>();
         for (List<String> some : Parts.ofWeight(Parts.RECORDS_OF_REQUEST_MAX, counts.keySet(), counts::get)) {
             var topics = some.stream()
@@ -143,10 +159,7 @@ public final class Topics {
                             .name(name)
                             .count(counts.get(name))
                             .assignments(null));
-            var request = new CreatePartitionsRequest()
-                    .topics(topics.toList())
-                    .timeoutMs(timeoutMs)
-                    .validateOnly(validateOnly);
+            var request = options.apply(new CreatePartitionsRequest().topics(topics.toList()));
             brokers.askOnce(BrokerCalls.ANY, request, CreatePartitionsResponse.class)
                     .results()
                     .forEach(each -> replies.put(each.name(), Reply.of(each.errorCode(), each.errorMessage())));

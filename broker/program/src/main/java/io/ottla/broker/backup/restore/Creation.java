@@ -12,9 +12,9 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.transfer.Adjustment;
 import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
+import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.broker.transfer.stock.TimeToRead;
-import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
@@ -29,15 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Creates topics with their saved settings, and tells where it departs from them. */
 final class Creation {
     private static final String RETENTION = "retention.ms";
-
-    /** Random gaps between later blocks of producer ids need room up to 2^52. */
-    private static final long FIRST_PRODUCER_ID_MAX = 1L << 51;
 
     private final BrokerCalls brokers;
     private final Job job;
@@ -53,9 +49,6 @@ final class Creation {
     /** The topics that each departure concerns. */
     private final Map<Adjustment, Set<String>> departures = new LinkedHashMap<>();
 
-    /** A topic that the controller has agreed to create. */
-    record Plan(String name, SavedTopic saved, TargetWriter.Plan agreed) {}
-
     /** @param clusterId that of the saved cluster */
     Creation(BrokerCalls brokers, Job job, String clusterId, long pointMs) {
         this.brokers = brokers;
@@ -64,11 +57,11 @@ final class Creation {
         this.clusterId = clusterId;
         this.pointMs = pointMs;
         this.ageMs = Math.max(0, job.clock().nowMs() - pointMs);
-        this.nextProducerId = job.random().nextLong(TopicMirror.PRODUCER_ID_MIN, FIRST_PRODUCER_ID_MAX);
+        this.nextProducerId = job.random().nextLong(TopicMirror.PRODUCER_ID_MIN, TopicMirror.FIRST_PRODUCER_ID_MAX);
     }
 
     /** The value by which a repeated restore knows its own topic. */
-    TopicMirror.Source sourceOf(SavedTopic saved) {
+    private TopicMirror.Source sourceOf(SavedTopic saved) {
         int highestEpoch =
                 saved.logs().stream().mapToInt(log -> log.tail().leaderEpoch()).reduce(0, Math::max);
         // Before Kafka 2.8, only its copies tell one topic from another.
@@ -79,13 +72,11 @@ final class Creation {
     }
 
     /** Finds the form in which the cluster takes a topic. Changes nothing. */
-    Plan plan(String name, SavedTopic saved) throws IOException {
+    TargetWriter.Plan plan(String name, SavedTopic saved) throws IOException {
         TopicFacts facts = saved.facts();
         TopicMirror.Source source = sourceOf(saved);
-        Map<String, String> required = new TreeMap<>();
-        required.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
         // In this state, producers retry, and keep their order.
-        required.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.PROMOTING.id());
+        Map<String, String> required = source.keysFor(TopicMirror.State.PROMOTING);
         raisedRetention(facts, ageMs).ifPresent(raised -> {
             required.put(RETENTION, raised);
             depart(name, new Adjustment.RetentionRaised(facts.valueOf(RETENTION, "")));
@@ -97,7 +88,7 @@ final class Creation {
         TargetWriter.Plan agreed = writer.plan(topic)
                 .orElseThrow(() -> new LastingException("cannot create the topic " + name + ", since it exists"));
         agreed.adjustments().forEach(each -> depart(name, each));
-        return new Plan(name, saved, agreed);
+        return agreed;
     }
 
     private static Optional<String> raisedRetention(TopicFacts facts, long byMs) {
@@ -108,13 +99,10 @@ final class Creation {
 
     /** The edits that open a topic, and begin its retention. With the source, they fail on the topic of another restore. */
     List<AlterableConfig> promotionOf(SavedTopic saved) {
-        List<AlterableConfig> edits = new ArrayList<>();
-        edits.add(Configs.Edit.SET.of(
-                OttlaConfigKeys.MIRROR_SOURCE, sourceOf(saved).text()));
-        edits.add(Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.PROMOTED.id()));
+        Map<String, String> keys = sourceOf(saved).keysFor(TopicMirror.State.PROMOTED);
         raisedRetention(saved.facts(), Math.max(ageMs, job.clock().nowMs() - pointMs))
-                .ifPresent(raised -> edits.add(Configs.Edit.SET.of(RETENTION, raised)));
-        return edits;
+                .ifPresent(raised -> keys.put(RETENTION, raised));
+        return Configs.setting(keys);
     }
 
     private void depart(String name, Adjustment how) {
@@ -125,27 +113,42 @@ final class Creation {
         departures.forEach((how, names) -> job.say(how.text() + " for: " + Names.shown(names) + "."));
     }
 
-    Target create(Plan plan) throws IOException {
-        Optional<Uuid> id = writer.create(plan.agreed());
+    Target create(TargetWriter.Plan plan, SavedTopic saved) throws IOException {
+        String name = plan.topic().name();
+        Optional<Uuid> id = writer.create(plan);
         if (id.isPresent()) {
-            return new Target(plan.name(), id.get(), plan.saved(), false);
+            return new Target(name, id.get(), saved, false);
         }
         // The answer to an earlier attempt may have been lost.
-        LiveTopic live = LiveTopic.read(brokers, Topics.named(brokers, List.of(plan.name())), any -> true)
-                .get(plan.name());
-        if (live == null) {
-            throw new IOException("the topic " + plan.name() + " exists, but a broker does not know it");
+        Map<String, LiveTopic> live = LiveTopic.read(brokers, Topics.named(brokers, List.of(name)), any -> true);
+        if (live.isEmpty()) {
+            throw new IOException("the topic " + name + " exists, but a broker does not know it");
         }
-        if (!live.isFrom(sourceOf(plan.saved()))) {
-            throw taken(List.of(plan.name()), live);
+        return begunAmong(Map.of(name, saved), live).getFirst();
+    }
+
+    /** Returns the topics of an earlier attempt, and refuses any other that exists. */
+    List<Target> begunAmong(Map<String, SavedTopic> chosen, Map<String, LiveTopic> live) throws LastingException {
+        List<Target> begun = new ArrayList<>();
+        List<String> taken = new ArrayList<>();
+        chosen.forEach((name, saved) -> {
+            LiveTopic topic = live.get(name);
+            if (topic != null && topic.isFrom(sourceOf(saved))) {
+                begun.add(new Target(name, topic.id(), saved, topic.unfinished().isEmpty()));
+            } else if (topic != null) {
+                taken.add(name);
+            }
+        });
+        if (!taken.isEmpty()) {
+            throw taken(taken, live.get(taken.getFirst()));
         }
-        return new Target(
-                plan.name(), live.id(), plan.saved(), live.unfinished().isEmpty());
+        return begun;
     }
 
     /** @param first the topic with the first of the names */
-    static LastingException taken(List<String> names, LiveTopic first) {
+    private static LastingException taken(List<String> names, LiveTopic first) {
         String repetition = first.keys()
+                .filter(TopicMirror::isRestore)
                 .map(keys -> ". To repeat the restore that made " + names.getFirst() + ", use --to-datetime "
                         + Shown.time(keys.source().createdMs()))
                 .orElse("");

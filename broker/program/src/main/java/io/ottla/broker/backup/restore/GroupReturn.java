@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -109,13 +110,10 @@ final class GroupReturn {
         Configs.Described live = LastingException.check(
                 "read the settings of a group",
                 Configs.describe(brokers, List.of(resource), null).getFirst());
-        Set<String> own = live.values(live::isOwn).keySet();
-        var edits = group.settings().entrySet().stream()
-                .filter(each -> !own.contains(each.getKey()))
-                .map(each -> Configs.Edit.SET.of(each.getKey(), each.getValue()))
-                .toList();
+        Map<String, String> lacking = new TreeMap<>(group.settings());
+        lacking.keySet().removeAll(live.values(live::isOwn).keySet());
         job.writerTo(brokers)
-                .storeSettings(group.id(), edits)
+                .storeSettings(group.id(), Configs.setting(lacking))
                 .forEach((key, reason) -> job.problem("the setting " + key + " of the group " + Words.name(group.id())
                         + " is not restored: " + reason));
     }

@@ -13,6 +13,8 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.LiveTopic;
+import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.controller.image.ConfigResource;
@@ -65,9 +67,9 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         var stocktaking = new RestoreStock(brokers, wish, point, chosen);
         stocktaking.checkFormerTopics(job()::say);
         Creation creation = new Creation(brokers, job(), clusterId, pointMs);
-        List<Target> targets = begunAmong(chosen, live, creation);
+        List<Target> targets = creation.begunAmong(chosen, live);
         new Damage(store, wish).check(point, chosen, targets);
-        List<Creation.Plan> plans = new ArrayList<>();
+        List<TargetWriter.Plan> plans = new ArrayList<>();
         for (String name :
                 chosen.keySet().stream().filter(each -> !live.containsKey(each)).toList()) {
             plans.add(job().ask(() -> creation.plan(name, chosen.get(name))));
@@ -81,8 +83,9 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
             chosen.forEach((name, saved) -> job().say("Would restore " + describe(name, saved) + "."));
             return new Result(pointMs, List.copyOf(chosen.keySet()), 0, stock.gaps());
         }
-        for (Creation.Plan plan : plans) {
-            targets.add(job().ask(() -> creation.create(plan)));
+        for (TargetWriter.Plan plan : plans) {
+            SavedTopic saved = chosen.get(plan.topic().name());
+            targets.add(job().ask(() -> creation.create(plan, saved)));
             job().progress(() -> "created " + targets.size() + " of " + chosen.size() + " topics");
         }
         return fill(targets, point, creation, stock);
@@ -101,25 +104,6 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
                         .thenComparing(Comparator.naturalOrder()));
         wish.namesIn(point.outline()).forEach((name, savedName) -> chosen.put(name, saved.get(savedName)));
         return chosen;
-    }
-
-    /** Returns the topics of an earlier attempt, and refuses any other that exists. */
-    private static List<Target> begunAmong(
-            Map<String, SavedTopic> chosen, Map<String, LiveTopic> live, Creation creation) throws LastingException {
-        List<Target> begun = new ArrayList<>();
-        List<String> taken = new ArrayList<>();
-        chosen.forEach((name, saved) -> {
-            LiveTopic topic = live.get(name);
-            if (topic != null && topic.isFrom(creation.sourceOf(saved))) {
-                begun.add(new Target(name, topic.id(), saved, topic.unfinished().isEmpty()));
-            } else if (topic != null) {
-                taken.add(name);
-            }
-        });
-        if (!taken.isEmpty()) {
-            throw Creation.taken(taken, live.get(taken.getFirst()));
-        }
-        return begun;
     }
 
     private static String describe(String name, SavedTopic saved) {

@@ -2,7 +2,6 @@ package io.ottla.broker.backup.restore;
 
 import io.ottla.broker.backup.format.SavedLog;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.Leaders;
 import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -11,6 +10,7 @@ import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.Leaders;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;

@@ -8,7 +8,6 @@ import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.backup.job.Leaders;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.UnwrittenException;
@@ -17,21 +16,19 @@ import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Patience;
-import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.broker.transfer.stock.Gap;
-import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -165,8 +162,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
                         mark));
             }
         }
-        Leaders live = new Leaders().learn(Topics.all(brokers));
-        ends.removeIf(end -> !live.has(end.partition().topic(), end.topicId()));
+        Map<String, Uuid> live = Topics.ids(Topics.all(brokers));
+        ends.removeIf(end -> !end.topicId().equals(live.get(end.partition().topic())));
         try {
             job().writerTo(brokers)
                     .storeOffsets(BackupMark.GROUP, false, ends, TargetWriter.OffsetRule.ALWAYS)
@@ -231,17 +228,11 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
 
     /** The times of the points that unfinished restores in this cluster need. Their topics are in no point. */
     private Set<Long> pointsInUse(Outline newest) throws IOException {
-        List<ConfigResource> unsaved = Topics.all(brokers).topics().stream()
-                .filter(topic -> !topic.isInternal()
-                        && !topic.topicId().equals(newest.topicIds().get(topic.name())))
-                .map(topic -> ConfigResource.topic(topic.name()))
-                .toList();
-        return Configs.describe(brokers, unsaved, List.of(OttlaConfigKeys.MIRROR_SOURCE, OttlaConfigKeys.MIRROR_STATE))
-                .stream()
-                .filter(Reply::isOk)
-                .flatMap(reply -> TopicMirror.of(reply.value().values()).stream())
-                .filter(TopicMirror::isUnfinishedRestore)
-                .map(keys -> keys.source().createdMs())
+        Map<String, Uuid> unsaved = Topics.ids(Topics.all(brokers));
+        newest.topicIds().forEach(unsaved::remove);
+        return LiveTopic.ask(brokers, unsaved).stream()
+                .flatMap(reply -> reply.value().unfinished().stream())
+                .map(TopicMirror.Source::createdMs)
                 .collect(Collectors.toSet());
     }
 

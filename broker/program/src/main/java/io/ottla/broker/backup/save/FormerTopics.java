@@ -7,7 +7,7 @@ import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.transfer.stock.CopiedIds;
+import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -48,7 +48,7 @@ record FormerTopics(BrokerCalls brokers, BackupStore store, Map<String, Uuid> sh
         for (String key : keys.stream()
                 .filter(each -> timesMs.contains(RunId.timeMsOf(each)))
                 .toList()) {
-            Set<Uuid> present = store.job().ask(() -> CopiedIds.of(brokers, shown));
+            Set<Uuid> present = store.job().ask(() -> LiveTopic.idsWithOrigins(brokers, shown));
             outline(key)
                     .flatMap(point -> gapOf(point, present))
                     .filter(gap -> !gap.isAmong(accepted))

@@ -90,8 +90,7 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
 
     /** Changes the dynamic settings of all brokers. */
     void configure(List<IncrementalAlterConfigsRequest.AlterableConfig> edits) throws IOException {
-        var all = new ConfigResource(ConfigResource.Type.BROKER, "");
-        check("change the cluster's settings", Configs.change(calls, all, edits, false));
+        check("change the cluster's settings", Configs.change(calls, ConfigResource.CLUSTER_DEFAULT, edits, false));
     }
 
     static <T> T check(String action, Reply<T> reply) throws IOException {

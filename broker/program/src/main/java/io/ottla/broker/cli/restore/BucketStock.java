@@ -11,7 +11,6 @@ import io.ottla.storage.remote.SavedOffset;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,14 +22,15 @@ import java.util.stream.Collectors;
  *
  * @param ids of all topics in the bucket
  */
-record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, List<SavedOffset> offsets) {
+record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOffset.Group, List<SavedOffset>> offsets) {
     TargetStock take(BrokerCalls brokers) throws IOException {
         TargetStock stock = new TargetStock(brokers);
         Map<String, Uuid> tiered = new TreeMap<>();
         chosen.stream().filter(StoredTopic::isTiered).forEach(topic -> tiered.put(topic.name(), topic.id()));
         List<TargetStock.Group> groups = new ArrayList<>();
         List<ReadingGroup> readers = new ArrayList<>();
-        byGroup().forEach((group, own) -> {
+        offsets.forEach((group, saved) -> {
+            var own = saved.stream().map(GroupRestore::offsetOf).toList();
             List<TopicPartition> partitions = own.stream()
                     .filter(offset -> offset.topicId()
                             .equals(tiered.get(offset.partition().topic())))
@@ -43,17 +43,6 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, List<SavedOf
         stock.checkGroups(groups, stock::has);
         addNeeded(stock, tiered.keySet(), readers);
         return stock;
-    }
-
-    private Map<SavedOffset.Group, List<GroupOffsets.Offset>> byGroup() {
-        Map<SavedOffset.Group, List<GroupOffsets.Offset>> groups = new LinkedHashMap<>();
-        for (SavedOffset each : offsets) {
-            var name = new TopicPartition(
-                    each.partition().topic(), each.partition().partition());
-            groups.computeIfAbsent(each.group(), first -> new ArrayList<>())
-                    .add(new GroupOffsets.Offset(name, each.partition().topicId(), each.nextOffset(), each.metadata()));
-        }
-        return groups;
     }
 
     /** Even an empty {@code _schemas} is needed: its era keeps the registry from giving the old ids again. */

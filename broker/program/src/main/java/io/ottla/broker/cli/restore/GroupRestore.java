@@ -7,13 +7,9 @@ import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Gives groups their saved offsets, in the partitions in which they have none. */
 final class GroupRestore {
@@ -31,12 +27,13 @@ final class GroupRestore {
         this.report = report;
     }
 
-    void restore(List<SavedOffset> all, Set<RemotePartition> restored) throws IOException, InterruptedException {
+    static GroupOffsets.Offset offsetOf(SavedOffset saved) {
+        RemotePartition place = saved.partition();
+        var name = new TopicPartition(place.topic(), place.partition());
+        return new GroupOffsets.Offset(name, place.topicId(), saved.nextOffset(), saved.metadata());
+    }
 
-        Map<SavedOffset.Group, List<SavedOffset>> byGroup = all.stream()
-                .filter(offset -> restored.contains(offset.partition()))
-                .sorted(Comparator.comparing(offset -> offset.group().id()))
-                .collect(Collectors.groupingBy(SavedOffset::group, LinkedHashMap::new, Collectors.toList()));
+    void restore(Map<SavedOffset.Group, List<SavedOffset>> byGroup) throws IOException, InterruptedException {
         if (byGroup.isEmpty()) {
             report.say("The bucket has no offsets of groups for these topics.");
         }
@@ -51,12 +48,11 @@ final class GroupRestore {
         Map<TopicPartition, String> notes = new HashMap<>();
         for (SavedOffset each : saved) {
             RemotePartition place = each.partition();
-            var name = new TopicPartition(place.topic(), place.partition());
             long next = Math.min(each.nextOffset(), endOf(new Epoch(place, each.leaderEpoch())));
-            offsets.add(new GroupOffsets.Offset(name, place.topicId(), next, each.metadata()));
+            offsets.add(offsetOf(each).at(next));
             if (next < each.nextOffset()) {
                 notes.put(
-                        name,
+                        offsets.getLast().partition(),
                         "  In " + place + ", it was at offset " + each.nextOffset()
                                 + ", among lost records. It goes on at " + next + ".");
             }

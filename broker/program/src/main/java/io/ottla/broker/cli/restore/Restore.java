@@ -9,7 +9,10 @@ import io.ottla.storage.remote.SavedOffset;
 import io.ottla.storage.remote.SavedState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -76,8 +79,8 @@ public final class Restore {
         boolean areAllPlanned = report.problems().isEmpty();
         List<StoredTopic> topics = chosen.stream().map(Chosen::topic).toList();
         List<SavedOffset> offsets = topics.stream().anyMatch(StoredTopic::isTiered) ? savedOffsets() : List.of();
-        TargetStock stock =
-                target.patiently(() -> new BucketStock(topics, choice.firstIds(), offsets).take(target.calls()));
+        TargetStock stock = target.patiently(
+                () -> new BucketStock(topics, choice.firstIds(), byGroup(offsets.stream())).take(target.calls()));
         stock.settle(order.accepted(), report::say);
         if (order.isDryRun()) {
             topics.stream()
@@ -165,14 +168,16 @@ public final class Restore {
                 .map(StoredPartition::name)
                 .collect(Collectors.toSet());
         if (!partitions.isEmpty()) {
-            new GroupRestore(target, report)
-                    .restore(
-                            offsets.stream()
-                                    .filter(offset ->
-                                            !leftGroups.contains(offset.group().id()))
-                                    .toList(),
-                            partitions);
+            var due = offsets.stream()
+                    .filter(offset -> partitions.contains(offset.partition()))
+                    .filter(offset -> !leftGroups.contains(offset.group().id()))
+                    .sorted(Comparator.comparing(offset -> offset.group().id()));
+            new GroupRestore(target, report).restore(byGroup(due));
         }
+    }
+
+    private static Map<SavedOffset.Group, List<SavedOffset>> byGroup(Stream<SavedOffset> offsets) {
+        return offsets.collect(Collectors.groupingBy(SavedOffset::group, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** This is the last step, since an owner applies its retention to the bucket. */

@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.Leaders;
 import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -18,12 +19,9 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The cluster that gets the topics. A request may be repeated after an {@link IOException}. For use by one thread. */
@@ -36,7 +34,7 @@ public final class Target {
     private final BrokerCalls calls;
     private final ClientClock clock;
     private final TargetWriter writer;
-    private final Map<RemotePartition, MetadataResponsePartition> partitions = new HashMap<>();
+    private Leaders leaders = new Leaders();
 
     public Target(BrokerCalls calls, ClientClock clock) {
         this.calls = calls;
@@ -75,11 +73,7 @@ public final class Target {
         if (reply.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
             return Optional.empty();
         }
-        MetadataResponseTopic topic = check("describe it", reply);
-        topic.partitions()
-                .forEach(each ->
-                        partitions.put(new RemotePartition(name, topic.topicId(), each.partitionIndex()), each));
-        return Optional.of(topic);
+        return Optional.of(check("describe it", reply));
     }
 
     /** True if a topic is or was a mirror. False also if the user may not see its settings. */
@@ -91,15 +85,12 @@ public final class Target {
     }
 
     Leader leaderOf(RemotePartition partition) throws IOException {
-        if (!partitions.containsKey(partition)) {
-            topic(partition.topic());
-        }
-        MetadataResponsePartition known = partitions.get(partition);
-        if (known == null || known.leaderId() < 0) {
-            throw new IOException(partition + " has no leader");
-        }
         var name = new TopicPartition(partition.topic(), partition.partition());
-        return new Leader(this, new LedPartition(partition.topicId(), name, known.leaderId()), known.leaderEpoch());
+        if (!leaders.has(name.topic(), partition.topicId())) {
+            leaders.learn(Topics.all(calls));
+        }
+        var known = leaders.of(name, partition.topicId()).orElseThrow(() -> new IOException(name + " has no leader"));
+        return new Leader(this, new LedPartition(partition.topicId(), name, known.brokerId()), known.epoch());
     }
 
     TargetWriter writer() {
@@ -133,7 +124,7 @@ public final class Target {
      */
     <R> R patiently(Patience.Step<R> requests) throws IOException, InterruptedException {
         try {
-            return new Patience(clock, PATIENCE_MS).ask(requests, passing -> partitions.clear());
+            return new Patience(clock, PATIENCE_MS).ask(requests, passing -> leaders = new Leaders());
         } catch (LastingException refusal) {
             throw refusal;
         } catch (IOException passing) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.backup.format.SavedLog;
 import io.ottla.broker.backup.format.TopicFacts;
-import io.ottla.broker.backup.job.Leaders;
+import io.ottla.broker.transfer.Leaders;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;

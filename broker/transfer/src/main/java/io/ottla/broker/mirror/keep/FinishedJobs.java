@@ -44,8 +44,7 @@ final class FinishedJobs {
             }
             long done = formerEnds.getOrDefault(id, -1L);
             if (done >= 0) {
-                starts.add(
-                        new GroupOffsets.Offset(start.partition(), start.topicId(), Math.max(start.next(), done), ""));
+                starts.add(start.at(Math.max(start.next(), done)));
             }
             if (done < end && round.follows(topic)) {
                 round.unsettledTopics.add(topic);

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Asks the leaders of both clusters where the partitions of the mirrors end. */
@@ -79,37 +78,15 @@ record LogEnds(Round round) {
     }
 
     private Map<Integer, Map<TopicPartition, Integer>> ownLeaders(boolean ofPromoted) {
-        Map<Integer, Map<TopicPartition, Integer>> leaders = new TreeMap<>();
-        round.mirrors.forEach((topic, mirror) -> {
-            if (mirror.isPromoted() == ofPromoted) {
-                round.topic(topic)
-                        .partitions()
-                        .forEach((id, each) ->
-                                add(leaders, each.leader(), new TopicPartition(topic, id), each.leaderEpoch()));
-            }
-        });
-        return leaders;
+        return TopicLogs.byLeader(round.mirrors.keySet().stream()
+                .filter(name -> round.mirrors.get(name).isPromoted() == ofPromoted)
+                .map(name -> TopicLogs.here(round, name)));
     }
 
     private Map<Integer, Map<TopicPartition, Integer>> sourceLeaders() {
-        Map<Integer, Map<TopicPartition, Integer>> leaders = new TreeMap<>();
-        for (String topic : round.mirrors.keySet()) {
-            round.originOf(topic)
-                    .ifPresent(origin -> origin.partitions()
-                            .forEach(each -> add(
-                                    leaders,
-                                    each.leaderId(),
-                                    new TopicPartition(topic, each.partitionIndex()),
-                                    each.leaderEpoch())));
-        }
-        return leaders;
-    }
-
-    private static void add(
-            Map<Integer, Map<TopicPartition, Integer>> leaders, int leader, TopicPartition name, int epoch) {
-        if (leader >= 0) {
-            leaders.computeIfAbsent(leader, any -> new TreeMap<>()).put(name, epoch);
-        }
+        return TopicLogs.byLeader(round.mirrors.keySet().stream()
+                .flatMap(name -> round.originOf(name).stream())
+                .map(origin -> TopicLogs.atSource(round, origin)));
     }
 
     private Map<TopicPartition, Long> latest(BrokerCalls brokers, Map<Integer, Map<TopicPartition, Integer>> leaders) {
@@ -122,11 +99,8 @@ record LogEnds(Round round) {
         });
     }
 
-    private interface Question {
-        Map<TopicPartition, Long> ask(int leader, Map<TopicPartition, Integer> epochs) throws IOException;
-    }
-
-    private Map<TopicPartition, Long> askAll(Map<Integer, Map<TopicPartition, Integer>> leaders, Question question) {
+    private Map<TopicPartition, Long> askAll(
+            Map<Integer, Map<TopicPartition, Integer>> leaders, TopicLogs.Question question) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         leaders.forEach((leader, epochs) -> {
             try {

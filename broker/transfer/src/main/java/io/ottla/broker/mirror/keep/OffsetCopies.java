@@ -60,7 +60,7 @@ final class OffsetCopies {
         Stream<GroupOffsets.Offset> offsets = group.isShare()
                 ? finishedJobs.startsOf(group.id(), rows, round).stream()
                 : rows.stream().map(GroupOffsets.Row::offset);
-        return offsets.map(offset -> capped(offset, ends.get(offset.partition())))
+        return offsets.map(offset -> offset.at(Math.min(offset.next(), ends.get(offset.partition()))))
                 .toList();
     }
 
@@ -108,11 +108,6 @@ final class OffsetCopies {
         return last == null
                 || last.next() != offset.next()
                 || (!mirror.isPromoted() && (renews || last.state() != mirror.state()));
-    }
-
-    private static GroupOffsets.Offset capped(GroupOffsets.Offset offset, long end) {
-        return new GroupOffsets.Offset(
-                offset.partition(), offset.topicId(), Math.min(offset.next(), end), offset.metadata());
     }
 
     private static ReplicaId idOf(GroupOffsets.Offset offset) {

@@ -58,14 +58,11 @@ record Reversals(Round round, long nowMs) {
 
     /** The request repeats the source, so that the controller refuses it for any later reversal. */
     private void store(String name, List<Fork> forks) {
-        var edits = List.of(
-                Configs.Edit.SET.of(
-                        OttlaConfigKeys.MIRROR_SOURCE,
-                        round.mirrors.get(name).source().text()),
-                Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_FORKS, Fork.textOf(forks)),
-                Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id()));
+        Map<String, String> keys = round.mirrors.get(name).source().keysFor(TopicMirror.State.COPYING);
+        keys.put(OttlaConfigKeys.MIRROR_FORKS, Fork.textOf(forks));
         try {
-            Configs.change(round.own, ConfigResource.topic(name), edits, false).orThrow(Reply::reason);
+            Configs.change(round.own, ConfigResource.topic(name), Configs.setting(keys), false)
+                    .orThrow(Reply::reason);
             LOG.info(
                     "Reversed {} into a mirror of {}, which lacks {} of its offsets",
                     name,

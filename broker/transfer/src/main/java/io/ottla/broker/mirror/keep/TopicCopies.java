@@ -2,22 +2,19 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.api.topic.GrowthField;
 import io.ottla.broker.mirror.source.SourceCluster;
-import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.SourceReader;
 import io.ottla.broker.transfer.stock.Gap;
-import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.CreatePartitionsRequest;
-import io.ottla.wire.message.CreatePartitionsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.Collection;
@@ -32,9 +29,6 @@ import org.slf4j.LoggerFactory;
 /** Creates the mirrors of new topics, and gives all mirrors the partitions and the settings of their sources. */
 record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCopies.class);
-
-    /** Random gaps between later blocks of producer ids need room up to 2^52. */
-    private static final long FIRST_PRODUCER_ID_MAX = 1L << 51;
 
     static String describeClash(String topic) {
         return "the topic " + topic + " exists here, and is no mirror of this source";
@@ -102,11 +96,10 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         var source = new TopicMirror.Source(
                 round.sourceName, Era.startAfter(highestEpoch), nowMs, topic.topicId(), round.metadata.clusterId());
         Map<String, String> settings = copied.copied();
-        settings.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
-        settings.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id());
+        settings.putAll(source.keysFor(TopicMirror.State.COPYING));
         long nextProducerId = round.view.image().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN
                 ? TopicMirror.PRODUCER_ID_MIN
-                : random.nextLong(TopicMirror.PRODUCER_ID_MIN, FIRST_PRODUCER_ID_MAX);
+                : random.nextLong(TopicMirror.PRODUCER_ID_MIN, TopicMirror.FIRST_PRODUCER_ID_MAX);
         int partitions = topic.partitions().size();
         int replicas = Math.max(SourceReader.replicasOf(topic), (Integer)
                 round.view.brokerConfigs().get("default.replication.factor"));
@@ -127,17 +120,12 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     private void grow(String name, int count) throws IOException {
         if (count > round.topic(name).partitions().size()) {
             round.unsettledTopics.add(name);
-            var topic = new CreatePartitionsRequest.CreatePartitionsTopic()
-                    .name(name)
-                    .count(count)
-                    .assignments(null);
-            var request = new CreatePartitionsRequest().topics(List.of(topic)).timeoutMs(SourceCluster.TIMEOUT_MS);
-            var result = round.own
-                    .askOnce(BrokerCalls.ANY, GrowthField.addTo(request), CreatePartitionsResponse.class)
-                    .results()
-                    .getFirst();
-            if (result.errorCode() != ErrorCode.INVALID_PARTITIONS.code()) {
-                check("add partitions to " + name, Reply.of(result.errorCode(), result.errorMessage()));
+            var replies = Topics.grow(
+                    round.own,
+                    Map.of(name, count),
+                    request -> GrowthField.addTo(request).timeoutMs(SourceCluster.TIMEOUT_MS));
+            if (replies.get(name).error() != ErrorCode.INVALID_PARTITIONS) {
+                check("add partitions to " + name, replies.get(name));
             }
         }
     }

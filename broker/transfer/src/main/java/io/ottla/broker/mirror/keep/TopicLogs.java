@@ -4,6 +4,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.Leaders.Leader;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.batch.BatchCursor;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Asks the leaders of one topic about their logs. A question fails unless all of them answer, in the expected epochs.
@@ -32,9 +34,7 @@ import java.util.stream.IntStream;
  */
 record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, List<Leader> leaders) {
 
-    record Leader(int id, int epoch) {}
-
-    private interface Question {
+    interface Question {
         Map<TopicPartition, Long> ask(int leader, Map<TopicPartition, Integer> epochs) throws IOException;
     }
 
@@ -74,14 +74,22 @@ record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, 
         return askAll((leader, epochs) -> PartitionReads.endsOfEpoch(brokers, leader, epochs, name -> epoch - 1));
     }
 
-    private List<Long> askAll(Question question) throws IOException {
+    /** For each broker, the partitions of these topics that it leads, with their epochs. */
+    static Map<Integer, Map<TopicPartition, Integer>> byLeader(Stream<TopicLogs> topics) {
         SortedMap<Integer, Map<TopicPartition, Integer>> byLeader = new TreeMap<>();
-        for (int partition = 0; partition < leaders.size(); partition++) {
-            Leader leader = leaders.get(partition);
-            byLeader.computeIfAbsent(leader.id(), any -> new TreeMap<>()).put(nameOf(partition), leader.epoch());
-        }
+        topics.forEach(logs -> {
+            for (int partition = 0; partition < logs.leaders.size(); partition++) {
+                Leader leader = logs.leaders.get(partition);
+                byLeader.computeIfAbsent(leader.brokerId(), any -> new TreeMap<>())
+                        .put(logs.nameOf(partition), leader.epoch());
+            }
+        });
+        return byLeader.tailMap(0);
+    }
+
+    private List<Long> askAll(Question question) throws IOException {
         Map<TopicPartition, Long> found = new HashMap<>();
-        for (var led : byLeader.tailMap(0).entrySet()) {
+        for (var led : byLeader(Stream.of(this)).entrySet()) {
             found.putAll(question.ask(led.getKey(), led.getValue()));
         }
         List<Long> offsets = new ArrayList<>();
@@ -104,7 +112,7 @@ record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, 
     /** Like {@link #batchAt}, but empty if the offset lies in a gap at the end of the committed records. */
     Optional<RecordBatch> findBatch(int partition, long offset) throws IOException {
         var led = new LedPartition(
-                topicId, nameOf(partition), leaders.get(partition).id());
+                topicId, nameOf(partition), leaders.get(partition).brokerId());
         PartitionReads.Fetched fetched = PartitionReads.fetch(brokers, led, offset, 1);
         String problem = "offset " + offset + " of " + led.partition() + " cannot be read " + place;
         Reply.of(fetched.errorCode(), null).orThrow(reply -> problem + ": " + reply.reason());

@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.schemas.topic.SchemaTopic;
@@ -19,7 +20,6 @@ import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class TargetStock {
     private final BrokerCalls brokers;
     private final MissingRights rights;
     private final MetadataResponse metadata;
-    private final Map<String, Uuid> topicIds = new HashMap<>();
+    private final Map<String, Uuid> topicIds;
     private final List<Gap> gaps = new ArrayList<>();
     private final List<Gap> obstacles = new ArrayList<>();
 
@@ -59,7 +59,7 @@ public final class TargetStock {
         this.brokers = brokers;
         this.rights = new MissingRights(brokers);
         this.metadata = Topics.all(brokers);
-        metadata.topics().forEach(topic -> topicIds.put(topic.name(), topic.topicId()));
+        this.topicIds = Topics.ids(metadata);
     }
 
     public void add(Gap gap, boolean isObstacle) {
@@ -91,7 +91,8 @@ public final class TargetStock {
                             && rights.toDescribeTopics(List.of(name)).isEmpty());
         } else if (holdsState
                 && !id.isZero()
-                && !CopiedIds.of(brokers, Map.of(name, topicIds.get(name))).contains(id)) {
+                && !LiveTopic.idsWithOrigins(brokers, Map.of(name, topicIds.get(name)))
+                        .contains(id)) {
             add(
                     gap.advising(
                             "This cluster has another topic of that name. If it has the same content, accept this gap. Otherwise use another cluster, or delete that topic unless it is needed. "

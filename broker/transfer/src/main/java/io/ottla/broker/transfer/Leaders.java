@@ -1,5 +1,6 @@
-package io.ottla.broker.backup.job;
+package io.ottla.broker.transfer;
 
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
@@ -10,8 +11,8 @@ import java.util.function.BinaryOperator;
 
 /** The leaders of a cluster's partitions, in the highest epochs that any broker has told. For one thread. */
 public final class Leaders {
-    private final Map<String, Uuid> topicIds = new HashMap<>();
     private final Map<Key, Leader> leaders = new HashMap<>();
+    private Map<String, Uuid> topicIds = Map.of();
 
     public record Leader(int brokerId, int epoch) {}
 
@@ -19,9 +20,8 @@ public final class Leaders {
 
     /** Takes a description of all topics. Its list of topics replaces the last one. */
     public Leaders learn(MetadataResponse metadata) {
-        topicIds.clear();
+        topicIds = Topics.ids(metadata);
         for (var topic : metadata.topics()) {
-            topicIds.put(topic.name(), topic.topicId());
             // Without an id, a topic that was created again repeats its epochs.
             BinaryOperator<Leader> newer =
                     (known, told) -> topic.topicId().isZero() || told.epoch() >= known.epoch() ? told : known;
