@@ -2,8 +2,12 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Await;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.OffsetFetchResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the runs of a schedule beside a wrong option, a second run, and the rules of a bucket. */
@@ -65,6 +70,106 @@ class BackupUpkeepTest {
     }
 
     @Test
+    void aScheduleThatStillRunsDuringAnUndeleteDestroysNoPoint() throws Exception {
+        savePoints(5);
+        List<Path> history = backup.objects("points");
+        past.create("--keep-within=7m");
+        past.store.afterPuts.put("points/" + history.get(3).getFileName(), () -> past.create("--keep-within=7m"));
+        past.undelete();
+
+        past.undelete();
+
+        assertThat(backup.objects("points")).containsAll(history.subList(0, 4));
+        assertThat(backup.succeed("list")).doesNotContain("undelete");
+    }
+
+    @Test
+    void aSecondRemovalHasItsOwnWeek() throws Exception {
+        savePoints(5);
+        Path first = backup.objects("points").getFirst();
+        past.create("--keep-within=7m");
+        past.store.lockMs = PastRuns.DAY_MS;
+        past.undelete();
+        for (int runs = 0; runs < 2; runs++) {
+            past.sleep(5 * PastRuns.DAY_MS);
+            past.create("--keep-within=7m");
+        }
+
+        past.undelete();
+
+        assertThat(first).exists();
+    }
+
+    @Test
+    void aFullStoreKeepsTheRemovedPointsThatTheCorrectedPeriodCovers() throws Exception {
+        savePoints(5);
+        past.create("--keep-within=7m");
+        past.store.isFull = true;
+
+        past.create("--keep-within=210d");
+        assertThat(backup.succeed("list")).contains("4 removed points");
+
+        assertThat(past.create("--keep-within=2d").out()).contains("gone for good");
+        assertThat(backup.succeed("list")).contains("2 removed points");
+    }
+
+    @Test
+    void removedPointsWhoseObjectsAnOlderReleaseHasFreedDoNoHarm() throws Exception {
+        savePoints(4);
+        List<Path> freed = List.of(
+                backup.objects("index").getFirst(), backup.objects("data").getFirst());
+        past.create("--full");
+        past.sleep(PastRuns.DAY_MS);
+        past.create("--keep-within=7m");
+        for (Path file : freed) {
+            Files.delete(file);
+        }
+        past.sleep(PastRuns.DAY_MS);
+
+        assertThat(past.create("--keep-within=210d").err()).isEmpty();
+        assertThat(past.undelete().err()).contains("is missing");
+        backup.succeed("validate");
+    }
+
+    @Test
+    void aBadSectorCostsOnlyItsBatch() throws Exception {
+        site.send("orders", "b".repeat(10_000), "c");
+        past.create();
+        past.store.badSectors.put(past.store.list("data/").getFirst().key(), 9_000L);
+
+        // The clock of the past runs does not wait for a new topic's leader.
+        Await.until(() ->
+                past.restore("--topic=orders=copy", "--accept-incomplete").err().isEmpty());
+
+        assertThat(backup.read("copy")).containsExactly("0=a", "2=c");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NOT_COORDINATOR", "GROUP_AUTHORIZATION_FAILED"})
+    void anUnreadableGroupCostsOnlyItsOwnFreshOffsets(ErrorCode error) throws Exception {
+        past.create();
+        site.send("orders", "b");
+        for (String group : List.of("audit", "billing", "shipping")) {
+            site.commit(group, "orders", new OffsetAndMetadata(2));
+        }
+        past.onAnswer = answer -> {
+            if (answer instanceof OffsetFetchResponse offsets) {
+                offsets.groups().stream()
+                        .filter(group -> group.groupId().equals("billing"))
+                        .forEach(group -> group.errorCode(error.code()));
+            }
+        };
+
+        assertThat(past.create().err()).contains("billing");
+
+        backup.delete("orders");
+        backup.succeed("restore", "--accept-incomplete");
+        assertThat(site.read("orders", "audit")).isEmpty();
+        assertThat(site.read("orders", "billing")).containsExactly("1=b");
+        assertThat(site.read("orders", "shipping")).isEmpty();
+    }
+
+    @Test
     void aRemovedHistoryIsFreedAfterAWeek() throws Exception {
         savePoints(4);
         Path pack = backup.objects("data").getFirst();
@@ -75,6 +180,7 @@ class BackupUpkeepTest {
             past.create("--keep-within=7m");
         }
 
+        assertThat(backup.objects("spare")).hasSameSizeAs(backup.objects("index"));
         assertThat(pack).doesNotExist();
         assertThat(backup.fail("undelete")).contains("no removed point");
     }

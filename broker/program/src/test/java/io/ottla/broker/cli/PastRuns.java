@@ -7,6 +7,7 @@ import io.ottla.broker.backup.job.Limits;
 import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.backup.upkeep.RemovedPoints;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
@@ -14,6 +15,7 @@ import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.FetchRequest;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
@@ -33,6 +36,9 @@ final class PastRuns implements ClientClock {
     static final long DAY_MS = 86_400_000;
 
     final RuledStore store;
+
+    /** May change each answer of the broker. */
+    Consumer<ApiMessage> onAnswer = answer -> {};
 
     private final BackupSite backup;
     private final RandomGenerator random = new SplittableRandom(1);
@@ -81,6 +87,10 @@ final class PastRuns implements ClientClock {
         return run((brokers, objects) -> new Validation(objects, false).run());
     }
 
+    CommandRun undelete() throws InterruptedException {
+        return run((brokers, objects) -> new RemovedPoints(objects).bringBack());
+    }
+
     private static ParseResult parse(CommandSpec step, String... options) {
         return new CommandLine(step)
                 .parseArgs(Stream.concat(Stream.of("--path=unused"), Stream.of(options))
@@ -97,7 +107,9 @@ final class PastRuns implements ClientClock {
                 if (call.newest() instanceof FetchRequest && !beforeFetches.isEmpty()) {
                     assertDoesNotThrow(beforeFetches.remove());
                 }
-                return client.send(id, call);
+                ApiMessage answer = client.send(id, call);
+                onAnswer.accept(answer);
+                return answer;
             };
             work.run(brokers, new BackupStore(store, "", job));
         } catch (IOException failure) {

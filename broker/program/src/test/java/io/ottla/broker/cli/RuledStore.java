@@ -1,5 +1,7 @@
 package io.ottla.broker.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.object.ArchivedObjectException;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.function.Executable;
 
 /** A folder with the rules that a bucket can have: a lock of young objects, and an archive. */
 final class RuledStore implements ObjectStore {
@@ -23,6 +26,13 @@ final class RuledStore implements ObjectStore {
     final Set<String> unreadable = new HashSet<>();
     boolean listsClasses = true;
     long lockMs;
+    boolean isFull;
+
+    /** The position of a byte that cannot be read, by key. */
+    final Map<String, Long> badSectors = new HashMap<>();
+
+    /** Each runs once, after the put of its key. */
+    final Map<String, Executable> afterPuts = new HashMap<>();
 
     private final ObjectStore folder;
     private final ClientClock clock;
@@ -35,8 +45,14 @@ final class RuledStore implements ObjectStore {
 
     @Override
     public void put(String key, ObjectBody body) throws IOException {
+        if (isFull) {
+            throw new IOException("No space left on device");
+        }
         folder.put(key, body);
         writtenMs.put(key, clock.nowMs());
+        if (afterPuts.containsKey(key)) {
+            assertDoesNotThrow(afterPuts.remove(key));
+        }
     }
 
     @Override
@@ -44,7 +60,8 @@ final class RuledStore implements ObjectStore {
         if (archived.contains(key)) {
             throw new ArchivedObjectException(key);
         }
-        if (unreadable.contains(key)) {
+        long bad = badSectors.getOrDefault(key, -1L);
+        if (unreadable.contains(key) || (bad >= position && bad - position < lengthMax)) {
             throw new IOException("Input/output error");
         }
         return folder.get(key, position, lengthMax);

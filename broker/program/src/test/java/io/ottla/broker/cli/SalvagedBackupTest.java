@@ -80,6 +80,40 @@ class SalvagedBackupTest {
     }
 
     @Test
+    void aLostIndexAndADamagedOnlyPointCostNoRecord() throws Exception {
+        save("a", "b");
+        Files.delete(backup.objects("index").getFirst());
+        restoreAs("copy");
+        assertThat(backup.read("copy")).containsExactly("0=a", "1=b");
+
+        flip(backup.objects("points").getFirst(), 40, 9);
+        restoreAs("second");
+        assertThat(backup.read("second")).containsExactly("0=a", "1=b");
+
+        flip(backup.objects("spare").getLast(), 40, 9);
+        assertThat(backup.fail("validate")).contains("spare/");
+    }
+
+    /** A tool that copies from a bad disk may leave out what it cannot read. */
+    @Test
+    void bytesThatHaveMovedReachNoOtherTopic() throws Exception {
+        site.create("other", Map.of());
+        site.send("orders", "a", "b", "c");
+        site.send("other", "x", "y", "z");
+        save();
+        Path pack = backup.objects("data").getFirst();
+        byte[] intact = Files.readAllBytes(pack);
+
+        for (int lost : List.of(3 * BATCH_BYTES - 9, 3 * BATCH_BYTES)) {
+            Files.write(pack, Arrays.copyOfRange(intact, lost, intact.length));
+            backup.succeed("restore", "--topic", "orders=a" + lost + ",other=x" + lost, "--accept-incomplete");
+
+            assertThat(backup.read("a" + lost)).isEmpty();
+            assertThat(backup.read("x" + lost)).containsExactly("0=x", "1=y", "2=z");
+        }
+    }
+
+    @Test
     void wrongBytesCostTheirBatch() throws Exception {
         site.configure("orders", "cleanup.policy", "compact");
         save("a", "b", "c");
@@ -106,6 +140,7 @@ class SalvagedBackupTest {
         Files.delete(packs.getFirst());
         Files.write(packs.get(1), Arrays.copyOf(Files.readAllBytes(packs.get(1)), BATCH_BYTES + 30));
         Files.delete(backup.objects("index").getLast());
+        Files.delete(backup.objects("spare").getLast());
         backup.delete("orders");
         backup.delete("other");
 

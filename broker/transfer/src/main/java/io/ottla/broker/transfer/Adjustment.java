@@ -15,7 +15,7 @@ public sealed interface Adjustment {
 
     record DefaultKept(String key, String value) implements Adjustment {}
 
-    record RetentionRaised(String fromMs) implements Adjustment {}
+    record RetentionRaised(String key, String former) implements Adjustment {}
 
     /** Returns the words for the user, without a full stop. */
     default String text() {
@@ -33,8 +33,8 @@ public sealed interface Adjustment {
                                 : "")
                         + "The former default " + kept.key() + "=" + kept.value() + " is set";
             case RetentionRaised raised ->
-                "Retention is extended, so that old records do not expire at once. " + "The original retention.ms was "
-                        + raised.fromMs();
+                "Retention is extended, so that old records do not expire at once. The original " + raised.key()
+                        + " was " + raised.former();
         };
     }
 }

@@ -28,6 +28,9 @@ public record RunId(long timeMs, int tag) {
     /** Has the points that can be brought back. */
     public static final String REMOVED = "removed/";
 
+    /** Has a second copy of each index, and of the first point. Packs do not tell whose batches they hold. */
+    public static final String SPARES = "spare/";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern KEY =
@@ -60,6 +63,16 @@ public record RunId(long timeMs, int tag) {
     /** The key in a folder that has one object for a run. */
     public String keyIn(String folder) {
         return folder + this + ".json.gz";
+    }
+
+    /** The key for the second copy of an index or a point. */
+    public static String spareOf(String key) {
+        return SPARES + key.substring(key.indexOf('/') + 1);
+    }
+
+    /** @param period tells one removal of the point from another */
+    public String removedKey(long period) {
+        return REMOVED + this + "-" + digits(Math.floorMod(period, 100_000_000)) + ".json.gz";
     }
 
     public String checkpointKey(int number) {

@@ -14,7 +14,6 @@ import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.broker.transfer.TargetWriter;
-import io.ottla.broker.transfer.stock.TimeToRead;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
@@ -33,13 +32,12 @@ import java.util.TreeSet;
 
 /** Creates topics with their saved settings, and tells where it departs from them. */
 final class Creation {
-    private static final String RETENTION = "retention.ms";
-
     private final BrokerCalls brokers;
     private final Job job;
     private final String clusterId;
     private final long pointMs;
     private final long ageMs;
+    private final RaisedLimits limits;
 
     /** The cluster goes on from here, so that no new producer gets the id of a saved one. */
     private final long nextProducerId;
@@ -50,12 +48,13 @@ final class Creation {
     private final Map<Adjustment, Set<String>> departures = new LinkedHashMap<>();
 
     /** @param clusterId that of the saved cluster */
-    Creation(BrokerCalls brokers, Job job, String clusterId, long pointMs) {
+    Creation(BrokerCalls brokers, Job job, String clusterId, long pointMs, RaisedLimits limits) {
         this.brokers = brokers;
         this.job = job;
         this.writer = job.writerTo(brokers);
         this.clusterId = clusterId;
         this.pointMs = pointMs;
+        this.limits = limits;
         this.ageMs = Math.max(0, job.clock().nowMs() - pointMs);
         this.nextProducerId = job.random().nextLong(TopicMirror.PRODUCER_ID_MIN, TopicMirror.FIRST_PRODUCER_ID_MAX);
     }
@@ -77,9 +76,9 @@ final class Creation {
         TopicMirror.Source source = sourceOf(saved);
         // In this state, producers retry, and keep their order.
         Map<String, String> required = source.keysFor(TopicMirror.State.PROMOTING);
-        raisedRetention(facts, ageMs).ifPresent(raised -> {
-            required.put(RETENTION, raised);
-            depart(name, new Adjustment.RetentionRaised(facts.valueOf(RETENTION, "")));
+        limits.of(saved, ageMs).forEach((key, raised) -> {
+            required.put(key, raised);
+            depart(name, new Adjustment.RetentionRaised(key, facts.valueOf(key, "")));
         });
         // The topic gets a new id. With its old one, a leftover folder would pass for a replica.
         var origin = new RestoreTopic.Origin(Ids.random(job.random()), source.firstEpoch(), nextProducerId);
@@ -91,17 +90,10 @@ final class Creation {
         return agreed;
     }
 
-    private static Optional<String> raisedRetention(TopicFacts facts, long byMs) {
-        return facts.hasCleanupPolicy("delete")
-                ? TimeToRead.retentionMs(facts.valueOf(RETENTION, "-1"), byMs)
-                : Optional.empty();
-    }
-
     /** The edits that open a topic, and begin its retention. With the source, they fail on the topic of another restore. */
     List<AlterableConfig> promotionOf(SavedTopic saved) {
         Map<String, String> keys = sourceOf(saved).keysFor(TopicMirror.State.PROMOTED);
-        raisedRetention(saved.facts(), Math.max(ageMs, job.clock().nowMs() - pointMs))
-                .ifPresent(raised -> keys.put(RETENTION, raised));
+        keys.putAll(limits.of(saved, Math.max(ageMs, job.clock().nowMs() - pointMs)));
         return Configs.setting(keys);
     }
 

@@ -42,7 +42,7 @@ record PointChoice(BackupStore store, Wish wish) {
                             .say("Skipping " + Words.some(flaws.size(), "newer point") + ". The newest "
                                     + flaws.getFirst() + ".");
                 }
-                Point point = store.point(key);
+                Point point = pointOf(key);
                 if (untilMs == Long.MAX_VALUE) {
                     new Namesakes(store, wish).check(point.outline(), keys.subList(keys.indexOf(key) + 1, keys.size()));
                 }
@@ -117,9 +117,31 @@ record PointChoice(BackupStore store, Wish wish) {
         try {
             return store.outline(key);
         } catch (DamageException damage) {
+            return store.outline(spareOf(key, damage));
+        }
+    }
+
+    private Point pointOf(String key) throws IOException, InterruptedException {
+        try {
+            return store.point(key);
+        } catch (DamageException damage) {
+            Point spare = store.point(spareOf(key, damage));
+            store.job().say("The point's spare serves, since " + damage.getMessage() + ".");
+            return spare;
+        }
+    }
+
+    /** Refuses unless a damaged point has a spare, and the user accepts damage. */
+    private String spareOf(String key, DamageException damage) throws IOException, InterruptedException {
+        String spare = RunId.spareOf(key);
+        if (store.keys(spare).isEmpty()) {
             throw new LastingException(damage.getMessage() + "; for an earlier point, add --to-datetime "
                     + Shown.time(RunId.timeMsOf(key) - 1));
         }
+        if (!wish.has(Wish.Option.ACCEPT_INCOMPLETE)) {
+            throw new LastingException(damage.getMessage() + "; --accept-incomplete takes its copy " + spare);
+        }
+        return spare;
     }
 
     private Optional<String> flawOf(Outline point) {

@@ -9,6 +9,7 @@ import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.PackContent;
 import io.ottla.broker.backup.store.Remains;
+import io.ottla.broker.backup.store.Salvage;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,10 +82,10 @@ final class Replay {
     /** The partitions that needed a damaged object notice the hole. */
     private List<Pack> packsOf(Index index) throws IOException, InterruptedException {
         try {
-            return damage.isAccepted() ? store.mendedPacks(index) : store.packs(index);
+            return store.packs(index);
         } catch (DamageException ofIndex) {
             damage.note(ofIndex.getMessage());
-            return List.of();
+            return damage.isAccepted() ? store.salvagedPacks(index) : List.of();
         }
     }
 
@@ -91,10 +93,13 @@ final class Replay {
         if (content.damage().isPresent()) {
             damage.note(content.damage().get());
         }
+        Optional<Salvage> salvage = content.damage().isPresent() && damage.isAccepted()
+                ? Optional.of(new Salvage(store, content.pack()))
+                : Optional.empty();
         Set<Feed> fed = new LinkedHashSet<>();
         for (Extent extent : content.bytes().keySet()) {
             Feed feed = byCopy.get(extent.copy());
-            for (Remains.Stretch stretch : stretchesOf(extent, content)) {
+            for (Remains.Stretch stretch : stretchesOf(extent, content, salvage)) {
                 passHoleBefore(feed, stretch.fromOffset());
                 feed.add(stretch.fromOffset(), stretch.toOffset(), stretch.batches());
                 bytes += stretch.batches().remaining();
@@ -105,10 +110,10 @@ final class Replay {
         job.progress(this::progress);
     }
 
-    private List<Remains.Stretch> stretchesOf(Extent extent, PackContent content) {
+    private static List<Remains.Stretch> stretchesOf(Extent extent, PackContent content, Optional<Salvage> salvage) {
         ByteBuffer stored = content.bytes().get(extent);
         if (content.damaged().contains(extent)) {
-            return damage.isAccepted() ? Remains.of(extent, stored) : List.of();
+            return salvage.map(left -> left.stretchesOf(extent)).orElse(List.of());
         }
         return List.of(new Remains.Stretch(extent.fromOffset(), extent.toOffset(), stored));
     }

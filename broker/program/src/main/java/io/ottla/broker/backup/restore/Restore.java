@@ -66,7 +66,8 @@ public record Restore(BrokerCalls brokers, BackupStore store, Wish wish) {
         Map<String, SavedTopic> chosen = chosenIn(point);
         var stocktaking = new RestoreStock(brokers, wish, point, chosen);
         stocktaking.checkFormerTopics(job()::say);
-        Creation creation = new Creation(brokers, job(), clusterId, pointMs);
+        var limits = new RaisedLimits(store, point.outline().indexes(), chosen.values());
+        Creation creation = new Creation(brokers, job(), clusterId, pointMs, limits);
         List<Target> targets = creation.begunAmong(chosen, live);
         new Damage(store, wish).check(point, chosen, targets);
         List<TargetWriter.Plan> plans = new ArrayList<>();

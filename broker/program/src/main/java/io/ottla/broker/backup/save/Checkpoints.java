@@ -28,6 +28,9 @@ final class Checkpoints {
 
     private int count;
 
+    /** True if no earlier point could stand in for this run's. */
+    private boolean isFirst;
+
     Checkpoints(BackupStore store) {
         this.store = store;
         this.job = store.job();
@@ -42,6 +45,7 @@ final class Checkpoints {
     Point base(boolean isFull) throws IOException, InterruptedException {
         List<String> keys = new ArrayList<>(store.keys(RunId.CHECKPOINTS));
         keys.addAll(store.keys(RunId.POINTS));
+        isFirst = keys.stream().noneMatch(key -> key.startsWith(RunId.POINTS));
         keys.sort(Comparator.comparingLong(RunId::timeMsOf));
         if (!keys.isEmpty()) {
             awaitTimeAfter(keys.getLast());
@@ -113,7 +117,11 @@ final class Checkpoints {
         if (lost.isPresent()) {
             throw new IOException(store.missing(lost.get()));
         }
-        store.put(run.pointKey(), ObjectBody.of(point.toBytes()));
+        ObjectBody body = ObjectBody.of(point.toBytes());
+        if (isFirst) {
+            store.put(RunId.spareOf(run.pointKey()), body);
+        }
+        store.put(run.pointKey(), body);
         dropLast();
     }
 

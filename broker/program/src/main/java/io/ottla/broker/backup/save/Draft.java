@@ -91,6 +91,10 @@ final class Draft {
         unread.add(topic);
     }
 
+    List<SavedGroup> groups() {
+        return groups;
+    }
+
     void setGroups(List<SavedGroup> read) {
         groups = read;
     }

@@ -17,6 +17,8 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,12 @@ final class GroupSurvey {
     /** Many groups read the same partition, and share its name in the heap. */
     private final Map<TopicPartition, TopicPartition> partitions = new HashMap<>();
 
+    /** The failure of each listed group that no broker has told. */
+    private final Map<String, IOException> unread = new TreeMap<>();
+
+    private boolean hasWholeList;
+    private boolean hasSettings;
+
     GroupSurvey(BrokerCalls brokers, List<TopicFacts> saved) {
         this.brokers = brokers;
         for (TopicFacts topic : saved) {
@@ -42,15 +50,46 @@ final class GroupSurvey {
         }
     }
 
+    /** Reads as much as it can, and then fails unless that was all. */
     List<SavedGroup> read() throws IOException {
         new GroupReader(brokers, id -> !id.equals(BackupMark.GROUP), this::take).readAll();
+        hasWholeList = true;
+        // Kafka may go on listing a group at a former coordinator.
+        unread.keySet().removeAll(groups.keySet());
         readSettings();
-        return groups.values().stream()
+        hasSettings = true;
+        if (!unread.isEmpty()) {
+            // A failure that may pass goes first, and earns another attempt.
+            throw Collections.min(unread.values(), Comparator.comparing(LastingException.class::isInstance));
+        }
+        return completedBy(List.of());
+    }
+
+    /** Returns the groups that were read. Offsets and settings that could not be read are the earlier ones. */
+    List<SavedGroup> completedBy(List<SavedGroup> earlier) {
+        Map<String, SavedGroup> all = new TreeMap<>(groups);
+        for (SavedGroup old : earlier) {
+            SavedGroup fresh = groups.getOrDefault(old.id(), new SavedGroup(old.id(), false, List.of(), Map.of()));
+            boolean isUnread = hasWholeList ? unread.containsKey(old.id()) : !groups.containsKey(old.id());
+            SavedGroup placed = isUnread ? old : fresh;
+            SavedGroup configured =
+                    (hasSettings && !isUnread) || !fresh.settings().isEmpty() ? fresh : old;
+            all.put(old.id(), new SavedGroup(old.id(), placed.isShare(), placed.offsets(), configured.settings()));
+        }
+        return all.values().stream()
                 .filter(group -> !group.offsets().isEmpty() || !group.settings().isEmpty())
                 .toList();
     }
 
-    private void take(Reply<GroupReader.Group> reply) throws IOException {
+    private void take(Reply<GroupReader.Group> reply) {
+        try {
+            add(reply);
+        } catch (IOException failure) {
+            unread.put(reply.value().listed().id(), failure);
+        }
+    }
+
+    private void add(Reply<GroupReader.Group> reply) throws IOException {
         Groups.Listed group = reply.value().listed();
         String action = "read the offsets of the group " + Words.name(group.id());
         List<GroupOffsets.Offset> offsets = new ArrayList<>();

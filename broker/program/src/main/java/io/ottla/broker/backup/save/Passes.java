@@ -89,10 +89,10 @@ final class Passes {
         copier.locate(all);
         long movedStarts = draft.tally.movedStarts();
         try {
-            draft.setGroups(job.ask(() -> new GroupSurvey(brokers, draft.topics()).read()));
+            job.insist(this::readGroups);
         } catch (IOException failure) {
             draft.lack(Outline.GROUPS);
-            job.problem("the point has the groups' offsets of the one before it: " + failure.getMessage());
+            job.problem("the point has older offsets, or none, for some groups:  " + failure.getMessage());
         }
         Set<Long> undecided = job.ask(offers::undecidedProducers);
         job.insist(copier::learnLeaders);
@@ -101,6 +101,16 @@ final class Passes {
         copier.copy(draft.tasks(hasSchemas), undecided);
         draft.topics().stream().filter(copier::isDeleted).forEach(draft::drop);
         return draft.tally.movedStarts() > movedStarts;
+    }
+
+    private void readGroups() throws IOException {
+        GroupSurvey survey = new GroupSurvey(brokers, draft.topics());
+        try {
+            draft.setGroups(survey.read());
+        } catch (IOException failure) {
+            draft.setGroups(survey.completedBy(draft.groups()));
+            throw failure;
+        }
     }
 
     private void store(LogTask.Taken taken) throws IOException, InterruptedException {

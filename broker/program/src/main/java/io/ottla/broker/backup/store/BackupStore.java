@@ -126,13 +126,20 @@ public record BackupStore(ObjectStore objects, String prefix, Job job) {
         return read(key, Index::parse);
     }
 
-    /** Like {@link #packs}, but gets over one wrong byte. All records of the packs would be lost with it. */
-    public List<Pack> mendedPacks(Index index) throws IOException, InterruptedException {
-        return read(
-                index.key(),
-                bytes -> index.packsIn(WrongByte.mended(ByteBuffer.wrap(bytes), index.crc())
-                        .map(ByteBuffer::array)
-                        .orElse(bytes)));
+    /** Reads the spare of a damaged index, or corrects one wrong byte in either. Returns no packs if that fails. */
+    public List<Pack> salvagedPacks(Index index) throws IOException, InterruptedException {
+        for (String key : List.of(RunId.spareOf(index.key()), index.key())) {
+            try {
+                return read(
+                        key,
+                        bytes -> index.packsIn(WrongByte.mended(ByteBuffer.wrap(bytes), index.crc())
+                                .map(ByteBuffer::array)
+                                .orElse(bytes)));
+            } catch (DamageException damage) {
+                // The caller names the damaged index. Release 1.1.0 writes no spares.
+            }
+        }
+        return List.of();
     }
 
     /** Copies a point as it is, with the fields that a later release may have added. */

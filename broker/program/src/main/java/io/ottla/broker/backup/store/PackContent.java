@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,11 +20,12 @@ import java.util.function.UnaryOperator;
  * @param damaged the extents that are cut, or whose checksums are wrong
  * @param damage names the object if there are any
  */
-public record PackContent(Map<Extent, ByteBuffer> bytes, Set<Extent> damaged, Optional<String> damage) {
-    public static final PackContent NONE = new PackContent(Map.of(), Set.of(), Optional.empty());
+public record PackContent(Pack pack, Map<Extent, ByteBuffer> bytes, Set<Extent> damaged, Optional<String> damage) {
+    public static final PackContent NONE =
+            new PackContent(new Pack("", 0, List.of()), Map.of(), Set.of(), Optional.empty());
 
     /** Java reads a file through a native buffer of the same size, and keeps that. */
-    private static final int READ_BYTES_MAX = 256 << 10;
+    static final int READ_BYTES_MAX = 256 << 10;
 
     /** Reads from the first to the last of {@link Pack#extents}, in one request. */
     public static PackContent read(BackupStore store, Pack pack) throws IOException, InterruptedException {
@@ -68,6 +70,6 @@ public record PackContent(Map<Extent, ByteBuffer> bytes, Set<Extent> damaged, Op
                         isCut ? "it is cut" : "the checksum of its bytes from " + extent.position() + " on is wrong");
             }
         }
-        return new PackContent(bytes, damaged, flaw.map(wording));
+        return new PackContent(pack, bytes, damaged, flaw.map(wording));
     }
 }

@@ -94,6 +94,7 @@ public final class PackWriter {
             String key = run.indexKey(indexCount++);
             byte[] content = Index.contentOf(unindexed);
             store.put(key, ObjectBody.of(content));
+            store.put(RunId.spareOf(key), ObjectBody.of(content));
             indexes.add(new Index(
                     key,
                     Extent.crcOf(ByteBuffer.wrap(content)),

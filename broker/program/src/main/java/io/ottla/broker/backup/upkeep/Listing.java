@@ -82,7 +82,7 @@ public final class Listing {
     public static Listing of(BackupStore store, Optional<Long> maxAgeMs) throws IOException, InterruptedException {
         Listing listing = new Listing();
         forEachPoint(store, listing::add);
-        listing.removed = store.keys(RunId.REMOVED).size();
+        listing.removed = new RemovedPoints(store).copies().size();
         if (maxAgeMs.isPresent()) {
             listing.checkNewest(store, maxAgeMs.get());
         }

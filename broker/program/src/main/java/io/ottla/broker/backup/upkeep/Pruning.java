@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,10 +17,11 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Deletes old points, and the objects that no point needs. Objects with other names than a run's are left alone. */
 public record Pruning(BackupStore store) {
-    /** The room in the store. Without any, no point is kept among the {@link RemovedPoints}. */
+    /** The room in the store. Without any, no old point is kept among the {@link RemovedPoints}. */
     public enum Room {
         ENOUGH,
         NONE
@@ -36,17 +38,7 @@ public record Pruning(BackupStore store) {
     public void deleteOldPoints(long newestMs, long keepWithinMs, Set<Long> usedMs, Room room)
             throws IOException, InterruptedException {
         List<String> all = store.keys(RunId.POINTS);
-        List<String> old = new ArrayList<>();
-        long laterMs = newestMs;
-        long pauseMs = 0;
-        for (String key : all.reversed()) {
-            long timeMs = Math.min(newestMs, RunId.timeMsOf(key));
-            pauseMs = Math.max(pauseMs, laterMs - timeMs);
-            laterMs = timeMs;
-            if (newestMs - timeMs - pauseMs > keepWithinMs && !usedMs.contains(timeMs)) {
-                old.add(key);
-            }
-        }
+        List<String> old = oldAmong(all, newestMs, keepWithinMs, usedMs);
         if (isMostOf(all, old)) {
             warnAndKeep(old, keepWithinMs, room);
         }
@@ -57,12 +49,37 @@ public record Pruning(BackupStore store) {
                     .say("Removed " + Words.some(gone.size(), "point") + " up to "
                             + Shown.time(RunId.timeMsOf(gone.getLast())) + ".");
         }
-        if (room == Room.NONE && !deletions.delete(store.keys(RunId.REMOVED)).isEmpty()) {
-            store.job().say("To make room, the points that were removed earlier are now gone for good.");
+        if (room == Room.NONE) {
+            // A period that has been corrected covers removed points again.
+            List<String> both = Stream.concat(all.stream(), store.keys(RunId.REMOVED).stream())
+                    .sorted(Comparator.comparingLong(RunId::timeMsOf))
+                    .toList();
+            List<String> removed = oldAmong(both, newestMs, keepWithinMs, usedMs).stream()
+                    .filter(key -> key.startsWith(RunId.REMOVED))
+                    .toList();
+            if (!deletions.delete(removed.reversed()).isEmpty()) {
+                store.job().say("To make room, the old points that were removed earlier are now gone for good.");
+            }
         }
         if (deletions.refusals().isPresent()) {
             throw new IOException(deletions.refusals().orElseThrow());
         }
+    }
+
+    /** Takes keys that begin with the oldest, and returns the old ones in the opposite order. */
+    private static List<String> oldAmong(List<String> keys, long newestMs, long keepWithinMs, Set<Long> usedMs) {
+        List<String> old = new ArrayList<>();
+        long laterMs = newestMs;
+        long pauseMs = 0;
+        for (String key : keys.reversed()) {
+            long timeMs = Math.min(newestMs, RunId.timeMsOf(key));
+            pauseMs = Math.max(pauseMs, laterMs - timeMs);
+            laterMs = timeMs;
+            if (newestMs - timeMs - pauseMs > keepWithinMs && !usedMs.contains(timeMs)) {
+                old.add(key);
+            }
+        }
+        return old;
     }
 
     /** True for most points, or for several that cover most of the time. The old ones begin with the newest. */
@@ -116,8 +133,10 @@ public record Pruning(BackupStore store) {
             return;
         }
         Set<String> used = new HashSet<>();
+        points.forEach(point -> used.add(RunId.spareOf(point.key())));
         for (Index index : indexes.get()) {
             used.add(index.key());
+            used.add(RunId.spareOf(index.key()));
             store.packs(index).forEach(pack -> used.add(pack.key()));
         }
         Predicate<StoredObject> isUnused = object ->
@@ -128,6 +147,7 @@ public record Pruning(BackupStore store) {
                 store.list(RunId.INDEXES).stream().filter(isUnused).toList()) {
             store.packsAt(refused.key()).forEach(pack -> used.add(pack.key()));
         }
+        bytes += delete(deletions, RunId.SPARES, isUnused);
         bytes += delete(deletions, RunId.PACKS, isUnused);
         if (bytes > 0) {
             store.job().say("Freed " + Shown.bytes(bytes) + " that no point needs.");
@@ -143,13 +163,17 @@ public record Pruning(BackupStore store) {
         for (String folder : List.of(RunId.CHECKPOINTS, RunId.REMOVED, RunId.POINTS, RunId.REMOVED)) {
             keys.addAll(store.keys(folder));
         }
+        Set<String> stored = Set.copyOf(store.keys(RunId.INDEXES));
         Set<Index> indexes = new LinkedHashSet<>();
         for (String key : keys) {
             Optional<Outline> outline = store.outline(key);
             if (outline.isEmpty()) {
                 return Optional.empty();
             }
-            indexes.addAll(outline.get().indexes());
+            // Release 1.1.0 does not know removed points, and frees their objects.
+            outline.get().indexes().stream()
+                    .filter(index -> !key.startsWith(RunId.REMOVED) || stored.contains(index.key()))
+                    .forEach(indexes::add);
         }
         return Optional.of(indexes);
     }

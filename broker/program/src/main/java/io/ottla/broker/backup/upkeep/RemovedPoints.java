@@ -1,5 +1,7 @@
 package io.ottla.broker.backup.upkeep;
 
+import io.ottla.broker.backup.format.Index;
+import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
@@ -7,10 +9,10 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 
 /** The points that a run has removed together with most of the history. A wrong unit in one option is enough for that. */
 public record RemovedPoints(BackupStore store) {
@@ -21,45 +23,62 @@ public record RemovedPoints(BackupStore store) {
         return KEPT_PERIODS * store.job().limits().upkeepMs();
     }
 
-    /** Copies points that are about to be deleted. */
+    /** Copies points that are about to be deleted. Overwrites no object, which a locked bucket would refuse. */
     void keep(List<String> keys) throws IOException, InterruptedException {
-        copy(keys, RunId.REMOVED, damage -> store.job().say("A removed point is not kept, since " + damage + "."));
-    }
-
-    /** {@code ottla backup undelete}. */
-    public JsonObject bringBack() throws IOException, InterruptedException {
-        store.open();
-        List<String> keys = store.keys(RunId.REMOVED);
-        if (keys.isEmpty()) {
-            throw new LastingException("the backup has no removed point that can be brought back");
-        }
-        List<String> back = copy(keys, RunId.POINTS, store.job()::problem);
-        Deletions deletions = new Deletions(store);
-        deletions.delete(back);
-        deletions.tellRefusals();
-        store.job()
-                .say("Brought back " + Words.some(back.size(), "point")
-                        + ". A run with the same --keep-within removes them again.");
-        return new JsonObject().put("points", back.size());
-    }
-
-    /** Returns the keys that have a copy now. Overwrites none, which a locked bucket would refuse. */
-    private List<String> copy(List<String> keys, String folder, Consumer<String> damaged)
-            throws IOException, InterruptedException {
-        Set<String> present = Set.copyOf(store.keys(folder));
-        List<String> copied = new ArrayList<>();
+        Set<String> present = Set.copyOf(store.keys(RunId.REMOVED));
+        long period = store.job().clock().nowMs() / store.job().limits().upkeepMs();
         for (String key : keys) {
             store.job().progress(() -> "moving " + key);
-            String target = RunId.in(key).orElseThrow().keyIn(folder);
+            String target = RunId.in(key).orElseThrow().removedKey(period);
             try {
                 if (!present.contains(target)) {
                     store.copyPoint(key, target);
                 }
-                copied.add(key);
             } catch (DamageException damage) {
-                damaged.accept(damage.getMessage());
+                store.job().say("A removed point is not kept, since " + damage.getMessage() + ".");
             }
         }
-        return copied;
+    }
+
+    /** Returns the key of the newest copy for the key of each point that is not back yet. */
+    Map<String, String> copies() throws IOException, InterruptedException {
+        Map<String, String> copies = new TreeMap<>();
+        store.keys(RunId.REMOVED)
+                .forEach(key -> copies.put(RunId.in(key).orElseThrow().pointKey(), key));
+        store.keys(RunId.POINTS).forEach(copies::remove);
+        return copies;
+    }
+
+    /** {@code ottla backup undelete}. The copies stay for their time, since a run may be removing the points again. */
+    public JsonObject bringBack() throws IOException, InterruptedException {
+        store.open();
+        Map<String, String> copies = copies();
+        if (copies.isEmpty()) {
+            throw new LastingException("the backup has no removed point that can be brought back");
+        }
+        Set<String> indexes = Set.copyOf(store.keys(RunId.INDEXES));
+        int count = 0;
+        for (var copy : copies.entrySet()) {
+            store.job().progress(() -> "moving " + copy.getValue());
+            try {
+                checkIndexes(copy.getValue(), indexes);
+                store.copyPoint(copy.getValue(), copy.getKey());
+                count++;
+            } catch (LastingException damage) {
+                store.job().problem("some points stay removed, since " + damage.getMessage());
+            }
+        }
+        store.job()
+                .say("Brought back " + Words.some(count, "point")
+                        + ". A run with the same --keep-within removes them again.");
+        return new JsonObject().put("points", count);
+    }
+
+    private void checkIndexes(String key, Set<String> stored) throws IOException, InterruptedException {
+        for (Index index : store.outline(key).map(Outline::indexes).orElse(List.of())) {
+            if (!stored.contains(index.key())) {
+                throw new LastingException(store.missing(index.key()) + "; a run of release 1.1.0 may have deleted it");
+            }
+        }
     }
 }

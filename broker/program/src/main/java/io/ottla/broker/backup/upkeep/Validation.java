@@ -3,6 +3,7 @@ package io.ottla.broker.backup.upkeep;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Outline;
 import io.ottla.broker.backup.format.Pack;
+import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
 import io.ottla.broker.backup.store.BackupStore;
@@ -17,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** {@code ottla backup validate}. Each damaged object becomes a problem of the job. For one use. */
 public final class Validation {
@@ -54,12 +57,31 @@ public final class Validation {
         for (Index index : indexes.keySet()) {
             check(index, listed);
         }
+        checkSpares();
         damage.forEach((message, times) -> job.problem(message + "; the points from " + Shown.time(times.getMin())
                 + " to " + Shown.time(times.getMax()) + " need it"));
         int objects = points + indexes.size() + packs.size();
         job.say("Checked " + Words.some(points, "point") + " with " + Words.some(objects, "object") + " and "
                 + Shown.bytes(bytes) + ". " + verdict());
         return new JsonObject().put("points", points).put("objects", objects).put("bytes", bytes);
+    }
+
+    /** A missing spare is no damage, since release 1.1.0 writes none. */
+    private void checkSpares() throws IOException, InterruptedException {
+        Set<String> named = indexes.keySet().stream()
+                .map(index -> RunId.spareOf(index.key()))
+                .collect(Collectors.toSet());
+        for (String key : store.keys(RunId.SPARES)) {
+            try {
+                if (named.contains(key)) {
+                    store.packsAt(key);
+                } else if (key.equals(RunId.in(key).orElseThrow().keyIn(RunId.SPARES))) {
+                    store.outline(key);
+                }
+            } catch (DamageException ofSpare) {
+                job.problem(ofSpare.getMessage() + "; replace it by its namesake in index/ or points/");
+            }
+        }
     }
 
     private String verdict() {

@@ -74,7 +74,7 @@ record TopicCreation(Target target, RandomGenerator random, Report report) {
                     saved.configs().getOrDefault(RETENTION, saved.defaults().getOrDefault(RETENTION, "-1"));
             TimeToRead.retentionMs(former, target.nowMs() - topic.uploadedMs()).ifPresent(raised -> {
                 required.put(RETENTION, raised);
-                report.say("  " + new Adjustment.RetentionRaised(former).text() + ".");
+                report.say("  " + new Adjustment.RetentionRaised(RETENTION, former).text() + ".");
             });
         }
         return required;

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,6 +59,63 @@ class RemainsTest {
                     .isSubsetOf(batches.stream().map(RemainsTest::identity).toList())
                     .hasSizeGreaterThanOrEqualTo(BATCHES - lostMax);
         }
+    }
+
+    private Extent extentOf(ByteBuffer... values) {
+        for (ByteBuffer value : values) {
+            ByteBuffer batch =
+                    new BatchBuilder().append(batches.size(), null, value).build();
+            RecordBatch.at(batch, 0).stampBaseOffset(batches.size());
+            batches.add(batch);
+            intact.put(batch.duplicate());
+        }
+        return new Extent(0, 0, values.length, 0, intact.flip().limit(), Extent.crcOf(intact));
+    }
+
+    private List<String> foundAfterZeroing(Extent extent, int from, int to) {
+        byte[] damaged = Arrays.copyOf(intact.array(), extent.bytes());
+        Arrays.fill(damaged, from, to, (byte) 0);
+        List<String> found = new ArrayList<>();
+        for (Remains.Stretch stretch : Remains.of(extent, ByteBuffer.wrap(damaged))) {
+            for (BatchCursor cursor = new BatchCursor(stretch.batches()); cursor.advance(); ) {
+                found.add(identity(cursor.batch().bytes()));
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void zerosGiveNoBatchAnotherOffset() {
+        Extent extent = extentOf(ByteBuffer.allocate(1), ByteBuffer.allocate(2), ByteBuffer.allocate(3));
+
+        for (int zeros = 1; zeros < extent.bytes(); zeros++) {
+            assertThat(foundAfterZeroing(extent, 0, zeros))
+                    .as("%d zeros", zeros)
+                    .isSubsetOf(batches.stream().map(RemainsTest::identity).toList());
+        }
+    }
+
+    @Test
+    void aBatchWithinTheValueOfADamagedRecordIsNotRestored() {
+        ByteBuffer inner =
+                new BatchBuilder().append(7, null, ByteBuffer.allocate(7)).build();
+        Extent extent = extentOf(inner, ByteBuffer.allocate(2));
+
+        assertThat(foundAfterZeroing(extent, 43, 50)).containsExactly(identity(batches.getLast()));
+    }
+
+    @Test
+    void zerosInTheHighBytesOfAnOffsetAreNoticed() {
+        int bytes = extentOf(ByteBuffer.allocate(1), ByteBuffer.allocate(1), ByteBuffer.allocate(1))
+                .bytes();
+        RecordBatch.at(intact, bytes / 3).stampBaseOffset(300);
+        RecordBatch.at(intact, 2 * bytes / 3).stampBaseOffset(301);
+        var extent = new Extent(0, 0, 302, 0, bytes, Extent.crcOf(intact));
+
+        assertThat(foundAfterZeroing(extent, 0, bytes / 3 + 7))
+                .singleElement()
+                .asString()
+                .startsWith("301:");
     }
 
     private static String identity(ByteBuffer bytes) {

@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
  */
 public final class TargetStock {
     private static final Set<String> STATES_WITHOUT_MEMBERS = Set.of("empty", "dead");
+    private static final String OFFSETS_RETENTION = "offsets.retention.minutes";
     private static final String ADVICE_ON_RIGHTS = "Grant that, or log in as a super user by --command-config.";
 
     private static final String REGISTRY_KEY = "ottla.schemas.listener";
@@ -47,6 +48,9 @@ public final class TargetStock {
     private final Map<String, Uuid> topicIds;
     private final List<Gap> gaps = new ArrayList<>();
     private final List<Gap> obstacles = new ArrayList<>();
+
+    /** The lowest of all brokers, if any group gets offsets. */
+    private long offsetsRetentionMs = Long.MAX_VALUE;
 
     /**
      * A group that the restore changes.
@@ -156,6 +160,7 @@ public final class TargetStock {
             return;
         }
         for (var broker : metadata.brokers()) {
+            noteOffsetsRetention(broker.nodeId());
             for (Groups.Listed live :
                     LastingException.check("list the groups", Groups.list(brokers, broker.nodeId()))) {
                 Group group = readers.get(live.id());
@@ -169,6 +174,16 @@ public final class TargetStock {
                             "has members, and so takes no offsets",
                             "Stop its consumers. One that was killed counts until its session ends.");
                 }
+            }
+        }
+    }
+
+    private void noteOffsetsRetention(int brokerId) throws IOException {
+        for (var reply :
+                Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), List.of(OFFSETS_RETENTION))) {
+            String minutes = reply.value().values().get(OFFSETS_RETENTION);
+            if (minutes != null) {
+                offsetsRetentionMs = Math.min(offsetsRetentionMs, 60_000 * Long.parseLong(minutes.strip()));
             }
         }
     }
@@ -210,6 +225,11 @@ public final class TargetStock {
     /** Tells all gaps, and refuses if an obstacle is not accepted. */
     public void settle(Set<String> accepted, Consumer<String> say) throws LastingException {
         GapLines.OF_RESTORE.all(gaps, accepted).forEach(say);
+        if (offsetsRetentionMs < TimeToRead.MAX_MS) {
+            say.accept("Warning: by " + OFFSETS_RETENTION + ", groups without members lose their offsets after "
+                    + Words.span(offsetsRetentionMs)
+                    + " here. If their consumers start later, repeat this command first.");
+        }
         List<Gap> open =
                 obstacles.stream().filter(gap -> !gap.isAmong(accepted)).toList();
         if (!open.isEmpty()) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Keeps restored records until applications have had time to read them. Pure. */
 public final class TimeToRead {
     private static final long MIN_MS = 3_600_000;
-    private static final long MAX_MS = 86_400_000;
+    static final long MAX_MS = 86_400_000;
 
     private TimeToRead() {}
 
