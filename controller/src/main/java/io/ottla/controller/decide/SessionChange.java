@@ -10,7 +10,7 @@ public sealed interface SessionChange {
 
     /** Has a method for each change. A switch over the types would make each start slower. */
     interface Receiver {
-        void take(Registered registered);
+        void take(Registered registered, long nowMs);
 
         void take(Heard heard, long endOffset, long nowMs);
 
@@ -40,7 +40,7 @@ public sealed interface SessionChange {
             implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
-            sessions.take(this);
+            sessions.take(this, nowMs);
         }
     }
 

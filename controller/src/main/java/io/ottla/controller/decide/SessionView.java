@@ -17,6 +17,9 @@ public interface SessionView {
     /** True if the broker's session began under an earlier controller, and this one has not heard from it. */
     boolean isUnheard(int brokerId);
 
+    /** True if the broker has registered within the session timeout, and has not sent a heartbeat yet. */
+    boolean hasJustRegistered(int brokerId, long nowMs);
+
     /**
      * True if the broker is {@linkplain #isUnheard unheard}, and this node has followed no other active controller. A
      * node that has was watching the broker's port meanwhile, and would know of its end.

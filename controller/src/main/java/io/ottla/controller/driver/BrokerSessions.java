@@ -73,6 +73,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
         /** True for an inherited session until its first heartbeat. The broker may still look for this controller. */
         private boolean isUnheard;
+        /** True from a registration at this controller until the first heartbeat. */
+        private boolean isNew;
 
         /** Known for an inherited session only. */
         private Optional<Uuid> incarnationId = Optional.empty();
@@ -178,6 +180,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         session.fenced = heard.fenced();
         session.doubt = Doubt.NONE;
         session.isUnheard = false;
+        session.isNew = false;
         shortSessions.heard(heard.brokerId(), nowMs);
         if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
             session.inheritedAt = OptionalLong.empty();
@@ -209,12 +212,14 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
-    public void take(SessionChange.Registered registered) {
+    public void take(SessionChange.Registered registered, long nowMs) {
         links.forget(registered.brokerId());
         registeredAt.put(registered.brokerId(), registered.registeredAt());
         if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
             Session session = new Session(registered.brokerEpoch());
             session.wantsShort = registered.wantsShortSession();
+            session.isNew = true;
+            session.activeSinceMs = nowMs;
             Session former = sessions.put(registered.brokerId(), session);
             if (former != null && former.isUnheard) {
                 replaced.put(registered.brokerId(), former);
@@ -274,6 +279,12 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     public boolean isUnheard(int brokerId) {
         Session session = sessions.get(brokerId);
         return session != null && session.isUnheard;
+    }
+
+    @Override
+    public boolean hasJustRegistered(int brokerId, long nowMs) {
+        Session session = sessions.get(brokerId);
+        return session != null && session.isNew && nowMs - session.activeSinceMs <= settings.timeoutMs();
     }
 
     @Override

@@ -78,6 +78,11 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
+    public boolean hasJustRegistered(int brokerId, long atMs) {
+        return false;
+    }
+
+    @Override
     public boolean mayHaveEndedUnseen(int brokerId) {
         return isUnheard(brokerId);
     }

@@ -82,6 +82,20 @@ final class LogElectionsTest {
     }
 
     @Test
+    void anUncleanElectionWaitsForABrokerThatHasOnlyRegistered() throws IOException {
+        start(2, 3);
+        register(4);
+        report(2, "0?");
+        report(3, "0?");
+
+        assertThatThrownBy(() -> harness.call(BY_OPERATOR)).hasMessageContaining("NOT_CONTROLLER");
+        heartbeat(4);
+        report(4, "00?");
+
+        assertThat(harness.image().topics().counts().ledBy(4)).isEqualTo(PARTITIONS);
+    }
+
+    @Test
     void theOperatorIsToldOfReplicasThatNeverReport() throws IOException {
         start(2, 3);
         passSeconds(20);
@@ -99,21 +113,25 @@ final class LogElectionsTest {
 
     private void start(int... brokers) throws IOException {
         for (int id : brokers) {
-            RegisterBroker plain = harness.registration(id, new Uuid(9, id));
-            SortedMap<String, FeatureRange> features = new TreeMap<>(plain.features());
-            features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
-            harness.call(new RegisterBroker(
-                    id,
-                    plain.clusterId(),
-                    plain.incarnationId(),
-                    plain.listeners(),
-                    features,
-                    plain.rack(),
-                    plain.logDirs(),
-                    OptionalLong.empty()));
+            register(id);
             heartbeat(id);
             started.add(id);
         }
+    }
+
+    private void register(int id) throws IOException {
+        RegisterBroker plain = harness.registration(id, new Uuid(9, id));
+        SortedMap<String, FeatureRange> features = new TreeMap<>(plain.features());
+        features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        harness.call(new RegisterBroker(
+                id,
+                plain.clusterId(),
+                plain.incarnationId(),
+                plain.listeners(),
+                features,
+                plain.rack(),
+                plain.logDirs(),
+                OptionalLong.empty()));
     }
 
     private void report(int broker, String log) throws IOException {

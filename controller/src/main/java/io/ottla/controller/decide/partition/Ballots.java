@@ -74,6 +74,8 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
         }
         BrokerRegistration broker = input.image().nodes().broker(brokerId);
         return !broker.inControlledShutdown()
-                && (!broker.fenced() || input.sessions().isValid(brokerId, broker.epoch(), input.nowMs()));
+                && (!broker.fenced()
+                        || input.sessions().hasJustRegistered(brokerId, input.nowMs())
+                        || input.sessions().isValid(brokerId, broker.epoch(), input.nowMs()));
     }
 }
