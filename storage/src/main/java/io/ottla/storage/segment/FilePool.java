@@ -17,6 +17,7 @@ public final class FilePool {
     private static final int BLOCK_BYTES = 8 * 1024;
 
     private static final int PROBE_BYTES = 256;
+    private static final int CLOSED_AT_ONCE_MAX = 1_024;
 
     private final Disk disk;
     private final FileBudget budget;
@@ -104,6 +105,7 @@ public final class FilePool {
 
     /** Notes that {@code file} was just used. If it was just opened, this may close other files. */
     void used(LogFile file) {
+        file.wasUsed = true;
         if (file == newest) {
             return;
         }
@@ -169,6 +171,23 @@ public final class FilePool {
             // The work meets the same error, and handles it.
         }
         return true;
+    }
+
+    /**
+     * Closes the files that were not used since the last call, such as those that a replay has read. Written files stay
+     * open, since only their descriptors are sure to learn of a failed write.
+     */
+    public void closeUnused() {
+        int openAtLeast = open - CLOSED_AT_ONCE_MAX;
+        LogFile next = oldest;
+        while (next != null) {
+            LogFile file = next;
+            next = file.newer;
+            if (!file.wasUsed && !file.isWritten() && open > openAtLeast) {
+                file.close();
+            }
+            file.wasUsed = false;
+        }
     }
 
     /** Notes that {@code file} was closed. */

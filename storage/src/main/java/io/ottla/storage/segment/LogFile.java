@@ -39,6 +39,7 @@ final class LogFile {
     LogFile newer;
     LogFile older;
     boolean listed;
+    boolean wasUsed;
 
     LogFile(FilePool pool, Path folder, long baseOffset, Kind kind) {
         this(pool, folder, new SegmentFileName(baseOffset, kind, Stage.LIVE));
@@ -114,6 +115,10 @@ final class LogFile {
         wasClosedUnflushed = false;
         // Another thread may be writing at the end.
         unflushedFrom = end;
+    }
+
+    boolean isWritten() {
+        return unflushedFrom != NOWHERE;
     }
 
     void forceIfWritten() throws IOException {

@@ -58,6 +58,22 @@ class FilePoolTest {
     }
 
     @Test
+    void closesAFileThatWasOnlyReadOnceItIsUnused() throws IOException {
+        files.get(0).opened();
+        PinnedFile written = files.get(1).openedToWrite(0);
+        PinnedFile inUse = files.get(2).opened();
+        pool.closeUnused();
+        assertThat(disk.openFiles()).isEqualTo(3);
+
+        files.get(2).opened();
+        pool.closeUnused();
+
+        assertThat(disk.openFiles()).isEqualTo(2);
+        assertThat(files.get(1).opened()).isSameAs(written);
+        assertThat(files.get(2).opened()).isSameAs(inUse);
+    }
+
+    @Test
     void keepsAPinnedFileOpenWithinTheLimit() throws IOException {
         PinnedFile held = files.get(0).opened().pin();
         for (LogFile file : files.subList(1, 10)) {

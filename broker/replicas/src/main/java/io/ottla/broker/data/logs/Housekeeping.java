@@ -28,6 +28,8 @@ final class Housekeeping {
     /** The interval at which due files are deleted. No setting turns this task off, since it frees disk space. */
     private static final long DELETIONS_MS = 5_000;
 
+    private static final long UNUSED_FILES_MS = 60_000;
+
     /** The shortest time between two checkpoints of high watermarks that do not wait for their interval. */
     private static final long URGENT_PAUSE_MS = 100;
 
@@ -82,6 +84,7 @@ final class Housekeeping {
         every(intervals.logStartMs(), turn, () -> report(OffsetCheckpoint.LOG_START_OFFSET, turn));
         every(intervals.highWatermarkMs(), turn, () -> report(OffsetCheckpoint.HIGH_WATERMARK, turn));
         every(PresenceWatch.ROUND_MS, turn, presence::beginRound);
+        every(UNUSED_FILES_MS, turn, table.environment().files()::closeUnused);
         table.dirtyCheckpoints().onUrgentHighWatermark(() -> hurryHighWatermarks(turn));
     }
 
