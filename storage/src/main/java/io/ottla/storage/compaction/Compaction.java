@@ -4,6 +4,7 @@ import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
@@ -172,6 +173,8 @@ public final class Compaction {
                 return Optional.of(new CleanedGroup(group, cleaned.get(), filter.removedOffset()));
             }
         }
+        // Only the list tells a lost segment from the gaps that compaction leaves.
+        Fsync.ifPresent(tools.disk(), plan.folder().resolve(SegmentFileName.LIST));
         // Makes the caller's renames durable, before the caller stores how far the log is compacted.
         tools.disk().forceDirectory(plan.folder());
         if (passedOver != null) {

@@ -2,6 +2,7 @@ package io.ottla.storage.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -19,6 +20,15 @@ public final class Fsync {
             file.force();
         } catch (IOException refused) {
             throw new FailedSyncException(refused);
+        }
+    }
+
+    /** Forces a small file, unless it was deleted meanwhile. */
+    public static void ifPresent(Disk disk, Path path) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
+            once(file);
+        } catch (NoSuchFileException deletedMeanwhile) {
+            // It is no longer needed.
         }
     }
 

@@ -7,6 +7,9 @@ import java.util.Optional;
  * of the file's life. {@code 00000000000000004711.log.deleted} is an example.
  */
 public record SegmentFileName(long baseOffset, Kind kind, Stage stage) {
+    /** The name of the file that lists the segments of a log with other replicas. */
+    public static final String LIST = "segment-list";
+
     private static final int DIGITS = 20;
 
     /** The content of the file. */

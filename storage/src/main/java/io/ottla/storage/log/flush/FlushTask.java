@@ -2,7 +2,6 @@ package io.ottla.storage.log.flush;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.Fsync;
@@ -119,7 +118,7 @@ public final class FlushTask {
         try {
             forceRecords();
             for (Path file : names.smallFiles()) {
-                force(file);
+                Fsync.ifPresent(disk, file);
             }
             lacksMark = marks.isPresent() && !marks.get().apply(disk);
             if (names.epochs().isPresent()) {
@@ -173,14 +172,6 @@ public final class FlushTask {
             FailedSyncMark.set(disk, names.logDir());
             throw new StorageFailure(
                     names.logDir(), "flushing " + names.folder().getFileName(), refused);
-        }
-    }
-
-    private void force(Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
-            Fsync.once(file);
-        } catch (NoSuchFileException deletedMeanwhile) {
-            // The snapshot was deleted with its segment, and is not needed.
         }
     }
 

@@ -6,6 +6,7 @@ import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.AwaitedSegment;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.PinnedFile;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -267,6 +268,10 @@ public final class LogFlusher {
 
     private List<Path> takeUnflushedFiles() {
         List<Path> files = new ArrayList<>(unflushedFiles);
+        if (rolled && log.health.isRepairable() && log.config().cleanup().compacts()) {
+            // The gaps of a compacted log would not show a lost segment.
+            files.add(log.folder.resolve(SegmentFileName.LIST));
+        }
         if (metadataUnflushed) {
             files.add(log.folder.resolve(PartitionMetadataFile.NAME));
         }

@@ -72,11 +72,12 @@ final class LeftoverFiles {
             }
         }
         List<SegmentFileName> found = parse(names);
+        boolean wasSwapping = found.stream().anyMatch(name -> name.stage() == Stage.SWAP);
         if (found.stream().anyMatch(name -> name.stage() != Stage.LIVE)) {
             clearReplacements(found);
             found = list();
         }
-        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted));
+        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted), wasSwapping);
         // These go last. After another crash, index files without them would tell of a lost segment.
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
@@ -143,16 +144,25 @@ final class LeftoverFiles {
         disk.forceDirectory(folder);
     }
 
-    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted) throws IOException {
+    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted, boolean wasSwapping)
+            throws IOException {
         NavigableSet<Long> logs = new TreeSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
 
         List<SegmentFileName> kept = new ArrayList<>();
         for (SegmentFileName name : found) {
             if (name.kind().isIndex() && !logs.contains(name.baseOffset())) {
-                orphaned.add(name.baseOffset());
+
                 boolean isWithinLog = logs.lower(name.baseOffset()) != null && logs.higher(name.baseOffset()) != null;
-                if (isWithinLog && !deleted.contains(SegmentFileName.of(name.baseOffset(), Kind.LOG) + ".deleted")) {
+                // A finished compaction leaves .deleted files too, with the names of the segment that has replaced
+                // them.
+                boolean isReplacement = isWithinLog && !wasSwapping && deleted.contains(name + ".deleted");
+                boolean hasVanished = isReplacement
+                        || !deleted.contains(SegmentFileName.of(name.baseOffset(), Kind.LOG) + ".deleted");
+                if (hasVanished) {
+                    orphaned.add(name.baseOffset());
+                }
+                if (isWithinLog && hasVanished) {
                     witnesses.add(name);
                 } else {
                     delete(name);
@@ -161,7 +171,7 @@ final class LeftoverFiles {
                 kept.add(name);
             }
         }
-        orphaned.removeIf(baseOffset -> deleted.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
+
         orphaned.forEach(baseOffset -> warnOfMissingLog(baseOffset, logs));
         return kept;
     }

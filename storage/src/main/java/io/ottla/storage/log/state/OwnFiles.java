@@ -7,6 +7,7 @@ import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Keeps the files in a log's folder that Kafka does not have. None needs an fsync, because file systems keep the
+ * Keeps the files in a log's folder that Kafka does not have. None waits for an fsync, because file systems keep the
  * order of changes to names. The first two work on a full disk, where retention could not wait for the data folder's ledger.
  *
  * <p>{@value #LIST} has a line with the base offset and the size of each segment, if there are several. The last one
@@ -31,7 +32,7 @@ import java.util.OptionalInt;
  * <p>The name of another empty file holds the {@link GapSource}. The {@link FirstSegmentMark} moves with the list.
  */
 public final class OwnFiles {
-    public static final String LIST = "segment-list";
+    public static final String LIST = SegmentFileName.LIST;
 
     private static final String MARK = "log-start-";
 

@@ -56,11 +56,16 @@ class LastCopyTest {
     }
 
     private void loseWithoutTrace(int node) {
+        loseWithIndexes(node);
+        partition.files(node).delete(partition.segments(node).getFirst().resolveSibling("segment-list"));
+    }
+
+    private void loseWithIndexes(int node) {
         cluster.log().expectFindings();
         Path segment = partition.segments(node).get(1);
         String name = segment.getFileName().toString().replace(".log", "");
         partition.files(node).in(segment.getParent()).stream()
-                .filter(file -> file.toString().contains(name) || file.endsWith("segment-list"))
+                .filter(file -> file.toString().contains(name))
                 .forEach(partition.files(node)::delete);
     }
 
@@ -100,6 +105,25 @@ class LastCopyTest {
         partition.restart(2, () -> loseWithoutTrace(2));
         moveTo(2);
         assertWhole(2);
+    }
+
+    @Test
+    void aCompactedLogKnowsItsSegmentsAfterPowerFailures() {
+        partition.configure("cleanup.policy", "compact");
+        for (int failure = 0; failure < 6; failure++) {
+            if (failure % 2 == 1) {
+                // Compaction rewrites the segment of a tombstone.
+                partition.append(partition.tombstone("none"));
+            }
+            partition.fill(BATCHES);
+            cluster.run(3_000);
+            cluster.host(2).losePower();
+            loseWithIndexes(2);
+            partition.start(2);
+            partition.awaitSound();
+
+            assertThat(partition.keys(2)).isEqualTo(partition.keys(1));
+        }
     }
 
     @Test
