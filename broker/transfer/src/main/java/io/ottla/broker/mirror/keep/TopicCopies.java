@@ -3,6 +3,7 @@ package io.ottla.broker.mirror.keep;
 import io.ottla.broker.api.topic.GrowthField;
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.transfer.CarriedTopic;
@@ -49,15 +50,24 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         }
         round.unsettledTopics.addAll(missing.keySet());
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
+            createAll(missing);
+        }
+        for (String name : round.followedTopics()) {
+            grow(name, round.originOf(name).orElseThrow().partitions().size());
+        }
+    }
+
+    /** A failure that may pass leaves the other topics to the next round, since each would wait for its own timeout. */
+    private void createAll(Map<String, MetadataResponse.MetadataResponseTopic> missing) {
+        try {
             round.reader().topics(missing.keySet(), reply -> {
                 String name = reply.value().name();
                 if (check("read the settings of " + name + " at the source", reply)) {
                     create(missing.get(name), SourceSettings.sorted(round, reply.value()));
                 }
             });
-        }
-        for (String name : round.followedTopics()) {
-            grow(name, round.originOf(name).orElseThrow().partitions().size());
+        } catch (IOException passing) {
+            round.problem(passing.getMessage());
         }
     }
 
@@ -87,7 +97,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     }
 
     /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */
-    private void create(MetadataResponse.MetadataResponseTopic topic, CopiedSettings copied) {
+    private void create(MetadataResponse.MetadataResponseTopic topic, CopiedSettings copied) throws IOException {
         if (topic.partitions().isEmpty()) {
             return;
         }
@@ -112,7 +122,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
                 LOG.info(
                         "Created {} as a mirror of {}, with {} partitions", topic.name(), round.sourceName, partitions);
             }
-        } catch (IOException refused) {
+        } catch (LastingException refused) {
             round.problem(refused.getMessage());
         }
     }
