@@ -93,8 +93,14 @@ final class AgedNodes implements AutoCloseable {
         for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
             settings = settings.with(setting.getKey(), setting.getValue());
         }
-        // Kafka's last node would wait five minutes for a controller.
-        return kind == TargetKind.REFERENCE ? settings.with("controlled.shutdown.enable", "false") : settings;
+        if (kind != TargetKind.REFERENCE) {
+            return settings;
+        }
+        return settings
+                // Kafka's last node would wait five minutes for a controller.
+                .with("controlled.shutdown.enable", "false")
+                // Within the usual minute, the segments that compaction has replaced fill its disks, and it stops.
+                .with("log.segment.delete.delay.ms", "1000");
     }
 
     /** Founds the cluster, and ages it. */
