@@ -92,13 +92,12 @@ public final class ColdReadGate {
 
     /**
      * Appends an empty batch after skipped damage at the log's end. A follower passes a gap only by the batch after it,
-     * and no producer can write one until that follower is in sync. A mirror must keep the offsets of its source.
+     * and the topic may be idle, or wait for that follower. A mirror must keep the offsets of its source.
      */
     private void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
         long endOffset = leader.log().stagedEndOffset();
-        if (damage.toOffset() < endOffset
-                || leader.isInSyncEnough()
-                || leader.settings().isReadOnly()) {
+        if (damage.toOffset() < endOffset || leader.settings().isReadOnly()) {
+
             return;
         }
         int epoch = leader.leadership().epoch();

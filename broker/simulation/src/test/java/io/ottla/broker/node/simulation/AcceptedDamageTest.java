@@ -140,6 +140,22 @@ class AcceptedDamageTest {
     }
 
     @Test
+    void followersPassTheLostEndOfAnIdleLogThatOneReplicaMayWrite() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.create(List.of(1));
+            partition.configure("min.insync.replicas", "1");
+            partition.configure("unclean.leader.election.enable", "true");
+            partition.fill(1);
+            partition.restart(1, () -> partition.flip(1, 0));
+
+            partition.cluster.operator().reassign(partition.id(), ScriptedPartition.ALL);
+
+            partition.awaitSound();
+            assertThat(partition.log(2).logEndOffset()).isEqualTo(2);
+        }
+    }
+
+    @Test
     @Seeded(3)
     void aSoundReplicaThatReturnsEndsTheSkipping(Seeds seeds) {
         seeds.forEach(seed -> {
