@@ -233,7 +233,7 @@ final class ClusterClients {
             checkWriters(records);
             checkReader(records, torn);
             if (ledger.contains(records.id)) {
-                ofLedger.put(records.id, records.batches());
+                ofLedger.put(records.id, records.history.withoutLostOpenBatches());
             }
         }
         transactions.check(ofLedger, torn, cluster.excuses());
@@ -241,7 +241,7 @@ final class ClusterClients {
 
     private void checkReader(CommittedRecords records, TornTransactions torn) {
         Set<Long> consumed = new HashSet<>(readers.get(records.id).consumed());
-        Set<Long> committed = new HashSet<>(TransactionHistory.committed(records.batches()));
+        Set<Long> committed = new HashSet<>(TransactionHistory.committed(records.history.withoutLostOpenBatches()));
         for (long offset : records.history.due()) {
             if (consumed.contains(offset) != committed.contains(offset)) {
                 if (!torn.isMixed(records.id, records.history.at(offset))) {

@@ -1,8 +1,10 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.wire.batch.RecordBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -57,6 +59,22 @@ final class LogHistory {
 
     NavigableSet<Long> lost() {
         return Collections.unmodifiableNavigableSet(lost);
+    }
+
+    /** The line without the lost batches that no marker follows. No broker knows of them, so none owes a marker. */
+    Map<Long, ByteBuffer> withoutLostOpenBatches() {
+        Map<Long, ByteBuffer> kept = new TreeMap<>();
+        Set<Long> ended = new HashSet<>();
+        for (long offset : line.all().descendingKeySet()) {
+            RecordBatch batch = at(offset);
+            if (batch.isControl()) {
+                ended.add(batch.producerId());
+            }
+            if (!lost.contains(offset) || !batch.isTransactional() || ended.contains(batch.producerId())) {
+                kept.put(offset, line.all().get(offset));
+            }
+        }
+        return kept;
     }
 
     List<RecordBatch> abandoned() {
