@@ -12,6 +12,7 @@ final class FileLimit {
     /** For the metadata log, locks, flushes and the like. */
     private static final int OTHER_FILES = 32;
 
+    private static final int FLUSH_RETRY_MS = 1_000;
     private static final Refusal NO_SOCKET = new Refusal(Refusal.Cause.UNREACHABLE, "Too many open files", 50);
 
     private final SimulatedHost host;
@@ -49,7 +50,11 @@ final class FileLimit {
         boolean isRefused = host.process().filter(SimulatedProcess::isWorking).isPresent()
                 && (cluster.network().nowMs() < spentUntilMs
                         || (isLow && host.disk().openFiles() >= FEW_SEGMENT_FILES + OTHER_FILES));
-        refusals += isRefused ? 1 : 0;
+        if (isRefused) {
+            refusals++;
+            // A flush waits for a free file, and a request with acks=1 keeps its memory until its flush.
+            host.process().orElseThrow().holdUpFor(FLUSH_RETRY_MS);
+        }
         return isRefused;
     }
 

@@ -210,10 +210,14 @@ abstract class SimulatedClient {
 
     /** Pauses the client after an expected error. Any other error fails the test. */
     final void failed(ErrorCode error) {
+        failed(error, target());
+    }
+
+    final void failed(ErrorCode error, PartitionId at) {
         boolean isReversed =
-                error == ErrorCode.POLICY_VIOLATION && cluster.clients().isReadOnly(target());
+                error == ErrorCode.POLICY_VIOLATION && cluster.clients().isReadOnly(at);
         if (!PASSING.contains(error) && !isReversed) {
-            throw new AssertionError(getClass().getSimpleName() + " at " + target() + " got " + error);
+            throw new AssertionError(getClass().getSimpleName() + " at " + at + " got " + error);
         }
         rest();
     }

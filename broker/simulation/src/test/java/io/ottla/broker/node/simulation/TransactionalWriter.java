@@ -204,6 +204,9 @@ final class TransactionalWriter extends SimulatedClient {
             // The partition's leader may have asked a former coordinator about the transaction. That broker does not
             // know new producers. In Kafka, too, the application then has to start another producer.
             startAgain();
+        } else if (error == ErrorCode.POLICY_VIOLATION) {
+            // The writer's next target may be its coordinator by now.
+            failed(error, ledger.getFirst());
         } else {
             refused(error);
         }
