@@ -62,7 +62,7 @@ final class LogFolderOwner {
     private final SharedFolders sharedFolders;
     private final StartupRecovery recovery;
     private final Set<Path> unclosedDirs = new HashSet<>();
-    /** The missing logs that may be in an offline data folder. Empty except during {@link #openAtStart}. */
+    /** The logs that may be in an offline data folder, if they are missing. Empty except during {@link #openAtStart}. */
     private Set<TopicPartition> mayLieOffline = Set.of();
 
     private int waitingDeletions;
@@ -217,10 +217,15 @@ final class LogFolderOwner {
      */
     void openAtStart(ClusterView view, TopicsImage beforeStop, Runnable opening) {
         SortedSet<TopicPartition> missing = MissingLogs.find(dirs, view, beforeStop);
+        mayLieOffline = new HashSet<>();
         if (dirs.offline().isEmpty()) {
             MissingLogs.warn(missing, view);
         } else {
-            mayLieOffline = missing;
+            mayLieOffline.addAll(missing);
+        }
+        // The folder of a log that is there may fail meanwhile.
+        for (LogDir dir : dirs.online()) {
+            mayLieOffline.addAll(dirs.partitionsIn(dir));
         }
         opening.run();
         mayLieOffline = Set.of();
@@ -238,7 +243,7 @@ final class LogFolderOwner {
         if (dirs.dirOf(name).isPresent() || name.topic().equals(TopicNames.METADATA_LOG)) {
             return;
         }
-        if (mayLieOffline.contains(name)) {
+        if (mayLieOffline.contains(name) && !dirs.offline().isEmpty()) {
             LOG.error(
                     "Did not create a log for {}: the old one may be in a data folder that is offline, one of {}",
                     name,

@@ -45,6 +45,24 @@ class TopicsCreatedWhileAwayTest {
     }
 
     @Test
+    void aLogWhoseFolderFailsDuringTheStartIsNotCreatedAgain() {
+        broker.createTopic("old", 2);
+        Path failing = broker.partition("old", 1).log().folder().getParent();
+        broker.stop();
+        broker.applyTopic("new", 2);
+
+        SimulatedDisk left = broker.disk.afterKill();
+        left.inject(
+                (operation, path) -> path.startsWith(failing) && path.toString().contains("new-")
+                        ? Optional.of(new IOException("unplugged"))
+                        : Optional.empty());
+        SimulatedBroker back = broker.startAgain(left);
+
+        assertThat(back.partition("new", 1)).isNotNull();
+        assertThat(back.partition("old", 1)).isNull();
+    }
+
+    @Test
     void aMissingLogOfAnOldTopicIsReported() throws IOException {
         broker.createTopic("old", 1);
         Path folder = broker.partition("old", 0).log().folder();
