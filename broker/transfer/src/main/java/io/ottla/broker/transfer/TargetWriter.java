@@ -97,7 +97,8 @@ public final class TargetWriter {
                     adjustments.add(new Adjustment.FewerReplicas(topic.replicas(), replicas));
                     lowerMinInSync(replicas, settings, adjustments);
                 }
-                return accepted(reply).map(any -> new Plan(asked, topic.origin(), adjustments));
+                var planned = new Topics.NewTopic(topic.name(), topic.partitions(), replicas, settings);
+                return accepted(reply).map(any -> new Plan(planned, topic.origin(), adjustments));
             }
         }
     }
