@@ -56,6 +56,9 @@ final class OttlaKeys {
     /** The files and folders with the resources that a broker adds at its start. */
     static final String PROVISION_FILES = "ottla.provision.files";
 
+    /** The most replicas of a declared topic, for the files of a larger cluster. */
+    static final String PROVISION_MAX_REPLICAS = "ottla.provision.max.replicas";
+
     /** Comes from {@code KAFKA_CREATE_TOPICS}. It is no known key, since that would turn the image's default file off. */
     static final String CREATE_TOPICS = "create.topics";
 
@@ -72,6 +75,7 @@ final class OttlaKeys {
             SHARDS,
             PROVISION_TOPICS,
             PROVISION_FILES,
+            PROVISION_MAX_REPLICAS,
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             TOMBSTONE_HOLD_MS,

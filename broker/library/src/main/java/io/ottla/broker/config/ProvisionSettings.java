@@ -29,12 +29,24 @@ public final class ProvisionSettings {
     private final Map<String, String> given;
     private final QuorumSettings quorum;
     private final Consumer<String> warnings;
+    private final int replicasMax;
     private final Map<String, Declared.Topic> topics = new LinkedHashMap<>();
 
     private ProvisionSettings(Map<String, String> given, QuorumSettings quorum, Consumer<String> warnings) {
         this.given = given;
         this.quorum = quorum;
         this.warnings = warnings;
+        this.replicasMax = replicasMaxIn(given);
+    }
+
+    private static int replicasMaxIn(Map<String, String> given) {
+        String allowed = "a number of replicas, from 1";
+        long max = OttlaKeys.number(given, OttlaKeys.PROVISION_MAX_REPLICAS, allowed)
+                .orElse(Integer.MAX_VALUE);
+        if (max == 0) {
+            throw SettingsException.wrong(OttlaKeys.PROVISION_MAX_REPLICAS, "0", allowed);
+        }
+        return (int) Math.min(max, Integer.MAX_VALUE);
     }
 
     /** Reads the files again. Their warnings are among those of the settings. */
@@ -124,9 +136,13 @@ public final class ProvisionSettings {
                                         > 1));
     }
 
-    private void add(Declared.Topic topic) {
+    private void add(Declared.Topic declared) {
+        Declared.Topic topic = declared.withReplicasAtMost(replicasMax);
         if (!quorum.isOpen() && topic.replicas().orElse(1) > 1) {
-            throw new WrongDeclarationException(topic.place(), tooManyReplicas(topic) + "; leave the replicas out");
+            throw new WrongDeclarationException(
+                    topic.place(),
+                    tooManyReplicas(topic) + "; leave the replicas out, or set " + OttlaKeys.PROVISION_MAX_REPLICAS
+                            + "=1");
         }
         checkConfig(topic.place(), ConfigDefinitions.topic(), topic.config());
         Declared.Topic first = topics.putIfAbsent(topic.name(), topic);

@@ -10,10 +10,12 @@ import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Change.Stage;
+import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Edit;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
@@ -139,26 +141,30 @@ public final class Steps {
                         as(Change.SetQuotas.class, stage).map(Steps::quotasOf).toList();
                 yield inOrder(quotas, Quotas.Change::entity, Quotas.change(brokers, quotas, validateOnly));
             }
-            case SET_PASSWORD -> {
-                var passwords = as(Change.SetPassword.class, stage)
-                        .map(Change.SetPassword::password)
-                        .toList();
-                yield validateOnly ? List.of() : set(passwords);
-            }
+            case SET_PASSWORD ->
+                validateOnly
+                        ? List.of()
+                        : set(as(Change.SetPassword.class, stage).toList());
         };
     }
 
     /** A request may name a user only once, so each mechanism has its own. */
-    private List<Reply<Void>> set(List<Password> passwords) throws IOException {
-        Map<Password, Reply<Void>> replies = new LinkedHashMap<>();
+    private List<Reply<Void>> set(List<Change.SetPassword> changes) throws IOException {
+        Invariant.check(
+                changes.stream().noneMatch(each -> each.password().text().equals(Declared.User.UNREAD)),
+                "a password was not read");
+        Map<String, Reply<Void>> replies = new LinkedHashMap<>();
         for (ScramMechanism mechanism : ScramMechanism.values()) {
-            List<Password> some = passwords.stream()
-                    .filter(each -> each.mechanism() == mechanism)
+            List<Password> some = changes.stream()
+                    .filter(each -> each.mechanisms().contains(mechanism))
+                    .filter(each -> !replies.containsKey(each.name())
+                            || replies.get(each.name()).isOk())
+                    .map(each ->
+                            new Password(each.name(), mechanism, each.password().text()))
                     .toList();
-            Map<String, Reply<Void>> byUser = ScramCredentials.set(brokers, some);
-            some.forEach(password -> replies.computeIfAbsent(password, each -> byUser.get(each.user())));
+            replies.putAll(ScramCredentials.set(brokers, some));
         }
-        return inOrder(passwords, Function.identity(), replies);
+        return inOrder(changes, Change::name, replies);
     }
 
     private List<Reply<Void>> configure(List<Change.Configure> changes) throws IOException {

@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.format.Export;
 import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
@@ -34,17 +35,25 @@ import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads a cluster's state in few requests. It leaves out the parts that nothing declares, which need further rights. */
 public final class Survey {
+    private static final Set<ErrorCode> DENIALS = EnumSet.of(
+            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ErrorCode.GROUP_AUTHORIZATION_FAILED);
+
     private final BrokerCalls brokers;
 
     public Survey(BrokerCalls brokers) {
@@ -89,7 +98,7 @@ public final class Survey {
 
     private Found toMatch(Declared declared) throws IOException {
         MetadataResponse metadata = metadataOf(declared);
-        Map<String, Found.Topic> topics = described(existing(metadata));
+        Map<String, Found.Topic> topics = described(existing(metadata), name -> false);
         return withUsersAndGroups(declared, topics, topics.isEmpty() ? Map.of() : topicDefaults(metadata));
     }
 
@@ -104,18 +113,61 @@ public final class Survey {
         return withUsersAndGroups(declared, topics, Map.of());
     }
 
-    /** Reads all that an export holds. */
-    public Found toExport() throws IOException {
+    /** Returns the topics that the user may see, and nothing else. */
+    public Export exportTopics(Consumer<String> hidden) throws IOException {
+        return exportWith(Map.of(), List.of(), Map.of(), hidden);
+    }
+
+    /** @param hidden gets each part that the user may not read, with the right that it needs */
+    public Export exportAll(Consumer<String> hidden) throws IOException {
+        List<String> ids = listsGroups()
+                ? ifAllowed(
+                                Configs.configuredGroups(brokers),
+                                "the list of groups with settings",
+                                "DescribeConfigs",
+                                hidden)
+                        .orElse(List.of())
+                : List.of();
+        Set<String> undescribed = new TreeSet<>();
+        var groups = groups(ids, undescribed::add);
+        undescribed.forEach(id -> hidden.accept(hiddenSettings("group " + id)));
+        Reply<List<Acl>> acls = Acls.all(brokers);
+        return exportWith(
+                groups,
+                acls.error() == ErrorCode.SECURITY_DISABLED
+                        ? List.of()
+                        : ifAllowed(acls, "the ACLs", "Describe", hidden).orElse(List.of()),
+                Survey.<Map<Entity, Map<String, Double>>>ifAllowed(
+                                Quotas.all(brokers), "the quotas", "DescribeConfigs", hidden)
+                        .orElse(Map.of()),
+                hidden);
+    }
+
+    private Export exportWith(
+            Map<String, Map<String, String>> groups,
+            List<Acl> acls,
+            Map<Entity, Map<String, Double>> quotas,
+            Consumer<String> hidden)
+            throws IOException {
         List<MetadataResponseTopic> topics = existing(Topics.all(brokers));
         topics.removeIf(topic -> topic.isInternal() || TopicNames.isKeptByBrokers(topic.name()));
-        Reply<List<Acl>> acls = Acls.all(brokers);
-        return new Found(
-                described(topics),
-                Map.of(),
-                groups(configuredGroups()),
-                acls.error() == ErrorCode.SECURITY_DISABLED ? List.of() : valueOf(acls, "the ACLs"),
-                quotas(),
-                Map.of());
+        Set<String> undescribed = new TreeSet<>();
+        Found found = new Found(described(topics, undescribed::add), Map.of(), groups, acls, quotas, Map.of());
+        undescribed.forEach(name -> hidden.accept(hiddenSettings("topic " + name)));
+        return new Export(found, undescribed);
+    }
+
+    private static String hiddenSettings(String resource) {
+        return "the settings of the " + resource + ", for lack of DescribeConfigs on it";
+    }
+
+    private static <T> Optional<T> ifAllowed(
+            Reply<? extends T> reply, String what, String right, Consumer<String> hidden) throws IOException {
+        if (DENIALS.contains(reply.error())) {
+            hidden.accept(what + ", for lack of " + right + " on the cluster");
+            return Optional.empty();
+        }
+        return Optional.of(valueOf(reply, what));
     }
 
     private Found withUsersAndGroups(Declared declared, Map<String, Found.Topic> topics, Map<String, String> defaults)
@@ -124,7 +176,7 @@ public final class Survey {
         return new Found(
                 topics,
                 defaults,
-                groups(declared.groups().stream().map(Declared.Group::name).toList()),
+                groups(declared.groups().stream().map(Declared.Group::name).toList(), id -> false),
                 declared.hasAcls() ? acls() : List.of(),
                 users.stream().anyMatch(user -> user.quotas().isPresent()) ? quotas() : Map.of(),
                 users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Map.of());
@@ -145,7 +197,8 @@ public final class Survey {
         return topics;
     }
 
-    private Map<String, Found.Topic> described(List<MetadataResponseTopic> topics) throws IOException {
+    private Map<String, Found.Topic> described(List<MetadataResponseTopic> topics, Predicate<String> acceptsDenial)
+            throws IOException {
         if (topics.isEmpty()) {
             return Map.of();
         }
@@ -153,7 +206,8 @@ public final class Survey {
         var moves = Reassignments.ongoing(brokers, Steps.TIMEOUT_MS).value();
         var settings = settings(
                 ConfigResource.Type.TOPIC,
-                topics.stream().map(MetadataResponseTopic::name).toList());
+                topics.stream().map(MetadataResponseTopic::name).toList(),
+                acceptsDenial);
         Map<String, Found.Topic> found = new TreeMap<>();
         for (MetadataResponseTopic topic : topics) {
             Configs.Described all = settings.get(topic.name());
@@ -210,25 +264,29 @@ public final class Survey {
     }
 
     /** Before version 1, which came with Kafka 4.1, the request lists no groups. */
-    private List<String> configuredGroups() throws IOException {
-        boolean listsGroups = Nodes.versions(brokers).apiKeys().stream()
+    private boolean listsGroups() throws IOException {
+        return Nodes.versions(brokers).apiKeys().stream()
                 .anyMatch(api -> api.apiKey() == ApiKey.LIST_CONFIG_RESOURCES.id() && api.maxVersion() >= 1);
-        return listsGroups ? valueOf(Configs.configuredGroups(brokers), "the list of groups with settings") : List.of();
     }
 
-    private Map<String, Map<String, String>> groups(List<String> ids) throws IOException {
+    private Map<String, Map<String, String>> groups(List<String> ids, Predicate<String> acceptsDenial)
+            throws IOException {
         Map<String, Map<String, String>> groups = new TreeMap<>();
-        settings(ConfigResource.Type.GROUP, ids).forEach((id, all) -> groups.put(id, all.values(all::isOwn)));
+        settings(ConfigResource.Type.GROUP, ids, acceptsDenial)
+                .forEach((id, all) -> groups.put(id, all.values(all::isOwn)));
         return groups;
     }
 
-    private Map<String, Configs.Described> settings(ConfigResource.Type type, List<String> names) throws IOException {
+    /** @param acceptsDenial is asked about each resource that the user may not describe. If true, that has no settings */
+    private Map<String, Configs.Described> settings(
+            ConfigResource.Type type, List<String> names, Predicate<String> acceptsDenial) throws IOException {
         var resources =
                 names.stream().map(name -> new ConfigResource(type, name)).toList();
         Map<String, Configs.Described> settings = new HashMap<>();
         for (Reply<Configs.Described> reply : Configs.describe(brokers, resources, null)) {
             String name = reply.value().resource().name();
-            settings.put(name, valueOf(reply, "the settings of " + name));
+            boolean isHidden = DENIALS.contains(reply.error()) && acceptsDenial.test(name);
+            settings.put(name, isHidden ? reply.value() : valueOf(reply, "the settings of " + name));
         }
         return settings;
     }

@@ -79,11 +79,11 @@ class PlanRulesTest {
     }
 
     @Test
-    void fewerPartitionsAreAnErrorAndOtherReplicasANote() {
+    void fewerPartitionsAreAnErrorAndOtherReplicasAMismatch() {
         Plan plan = plan("", "partitions: 1, replicas: 3", DEFAULTS);
 
         assertThat(plan.errors()).singleElement().asString().contains("cannot shrink");
-        assertThat(plan.notes()).singleElement().asString().contains("ottla balance --replicas");
+        assertThat(plan.mismatches()).singleElement().asString().contains("ottla balance --replicas");
     }
 
     @Test

@@ -40,7 +40,7 @@ class RandomPlansTest {
 
             assertThat(cluster.facts()).isEqualTo(expected);
             assertThat(Plan.toMatch(declared, cluster.found()))
-                    .isEqualTo(new Plan(List.of(), List.of(), List.of(), List.of()));
+                    .isEqualTo(new Plan(List.of(), List.of(), List.of(), List.of(), List.of()));
         });
     }
 

@@ -92,7 +92,7 @@ class ResourceFilesTest {
             no                  | no
             [compact, delete]   | compact,delete
             """)
-    void valuesStayAsWrittenButForExponents(String written, String value) {
+    void textsStayAsWrittenButForExponents(String written, String value) {
         assertThat(read(topic("a", "config: {k: " + written + "}"))
                         .topics()
                         .getFirst()

@@ -4,6 +4,7 @@ import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
 import io.ottla.broker.provision.format.ResourceFiles;
@@ -19,6 +20,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -31,6 +35,7 @@ final class ApplyProgram extends ClientCommand {
     private static final String CHECK = "--check";
     private static final String FORCE = "--force";
     private static final String WAIT = "--wait";
+    private static final String MAX_REPLICAS = "--max-replicas";
 
     private final InputStream in;
 
@@ -70,6 +75,10 @@ final class ApplyProgram extends ClientCommand {
         apply.addOption(CommandLineModel.option(SECRETS, "DIR", "A folder with passwords, each in the file NAME/KEY.")
                 .type(Path.class)
                 .build());
+        apply.addOption(CommandLineModel.option(
+                        MAX_REPLICAS, "N", "Lowers replicas and min.insync.replicas to N, for a smaller cluster.")
+                .type(Integer.class)
+                .build());
         return apply.addOption(flag(DRY_RUN, "Prints the changes and lets the cluster check them, but makes none."))
                 .addOption(flag(CHECK, "Prints the differences, and exits with 1 if there are any."))
                 .addOption(flag(FORCE, "Also makes changes that may lose records, move keys or end a protection."))
@@ -87,8 +96,12 @@ final class ApplyProgram extends ClientCommand {
 
     @Override
     int execute(ParseResult parsed) throws IOException, InterruptedException {
+        int replicasMax = parsed.matchedOptionValue(MAX_REPLICAS, Integer.MAX_VALUE);
+        if (replicasMax < 1) {
+            return fail(ExitCode.WRONG_USE, MAX_REPLICAS + " must be 1 or more");
+        }
         List<String> skipped = new ArrayList<>();
-        Declared declared = read(parsed, skipped);
+        Declared declared = read(parsed, skipped).withReplicasAtMost(replicasMax);
         skipped.forEach(this::say);
         if (declared.isEmpty()) {
             return fail(ExitCode.WRONG_USE, "the files have no KafkaTopic, KafkaUser or KafkaGroup");
@@ -113,8 +126,12 @@ final class ApplyProgram extends ClientCommand {
                     default -> files.add(path);
                 }
             }
-            return files.read(
-                    CommandLineModel.value(parsed, SECRETS, Path.class).stream().toList(), skipped::add);
+            return isOn(parsed, CHECK)
+                    ? files.readWithoutPasswords(skipped::add)
+                    : files.read(
+                            CommandLineModel.value(parsed, SECRETS, Path.class).stream()
+                                    .toList(),
+                            skipped::add);
         } catch (WrongDeclarationException e) {
             throw new SettingsException(e.getMessage());
         }
@@ -146,10 +163,15 @@ final class ApplyProgram extends ClientCommand {
             notes.addAll(leftovers.ofDeclaredUsers());
             if (isOn(parsed, CHECK)) {
                 problems.addAll(leftovers.ofFormerLogins());
+                problems.addAll(plan.mismatches());
+                notes.addAll(leftovers.ofSingleMechanisms());
                 return new Attempt(plan.withNotes(notes), problems);
             }
             leftovers.ofFormerLogins().forEach(login -> notes.add(login.toString()));
-            problems.addAll(Steps.check(client, plan.changes()).values());
+            plan.mismatches().forEach(mismatch -> notes.add(mismatch.text()));
+            Map<Change, Problem> refused = Steps.check(client, plan.changes());
+            problems.addAll(refused.values());
+            adviceOnReplicas(client, refused.keySet()).ifPresent(notes::add);
             if (!isOn(parsed, FORCE)) {
                 plan.harms()
                         .forEach(harm ->
@@ -160,6 +182,19 @@ final class ApplyProgram extends ClientCommand {
             }
             return new Attempt(plan.withNotes(notes), problems);
         }
+    }
+
+    private static Optional<String> adviceOnReplicas(CommandClient client, Set<Change> refused) throws IOException {
+        if (refused.isEmpty()) {
+            return Optional.empty();
+        }
+        int brokers = Topics.named(client, List.of()).brokers().size();
+        boolean lacksBrokers = refused.stream()
+                .anyMatch(change -> change instanceof Change.CreateTopic create
+                        && create.topic().replicas() > brokers);
+        return lacksBrokers && brokers > 0
+                ? Optional.of("if this cluster gets no more brokers, add " + MAX_REPLICAS + " " + brokers)
+                : Optional.empty();
     }
 
     /** Prints the change at once, since a later request may get no answer. */

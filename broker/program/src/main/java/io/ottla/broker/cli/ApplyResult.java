@@ -36,7 +36,8 @@ record ApplyResult(Mode mode, Plan plan, List<Change> changes, List<Problem> pro
 
     String verdict() {
         if (changes.isEmpty()) {
-            return problems.isEmpty() ? "There is nothing to change." : "Nothing was changed.";
+            String failure = mode == Mode.CHECK ? "The cluster differs from the files." : "Nothing was changed.";
+            return problems.isEmpty() ? "There is nothing to change." : failure;
         }
         String count = some(changes.size(), "change");
         return switch (mode) {

@@ -6,11 +6,16 @@ import io.ottla.broker.provision.format.Export;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla export}: prints a cluster's state in the format of {@code ottla apply}. */
 final class ExportProgram extends ClientCommand {
+    private static final String ONLY_TOPICS = "--only-topics";
+
     ExportProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -24,23 +29,32 @@ final class ExportProgram extends ClientCommand {
                         "Prints no passwords, and changes nothing. It also works on Kafka.")
                 .footer("%nExit codes: 0 success, 1 failed or incomplete, 2 wrong option or setting.");
         addOptions(export);
+        export.addOption(OptionSpec.builder(ONLY_TOPICS)
+                .description("Prints only topics, which needs no right on the cluster.")
+                .build());
         return export.addOption(output.jsonOption());
     }
 
     @Override
     int execute(ParseResult parsed) throws IOException {
         Export export;
+        List<String> hidden = new ArrayList<>();
         try (CommandClient client = connect(parsed)) {
-            export = new Export(new Survey(client).toExport());
+            Survey survey = new Survey(client);
+            export = parsed.matchedOptionValue(ONLY_TOPICS, false)
+                    ? survey.exportTopics(hidden::add)
+                    : survey.exportAll(hidden::add);
         }
         output.text(export.lines());
         output.json(() -> new JsonObject()
                 .put("resources", String.join("\n", export.lines()))
-                .putTexts("leftOut", export.leftOut()));
+                .putTexts("leftOut", export.leftOut())
+                .putTexts("hidden", hidden));
         if (out.checkError()) {
             throw new IOException("cannot write all resources to standard output");
         }
         export.leftOut().forEach(what -> complain("the format cannot hold " + what));
-        return export.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        hidden.forEach(what -> complain("left out " + what));
+        return export.leftOut().isEmpty() && hidden.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 }

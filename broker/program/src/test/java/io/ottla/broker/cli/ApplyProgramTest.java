@@ -215,7 +215,7 @@ class ApplyProgramTest {
 
             assertThat(log.everything().replace('"', '\''))
                     .contains("'shop','mechanism':'SCRAM-SHA-256'", "'shop','mechanism':'SCRAM-SHA-512'")
-                    .doesNotContain("'fresh','mechanism':'SCRAM-SHA-256'");
+                    .contains("'fresh','mechanism':'SCRAM-SHA-256'");
         }
     }
 
@@ -303,7 +303,7 @@ class ApplyProgramTest {
     @Test
     void aMoveToACertificateNamesWhatTheFormerLoginKeeps() {
         String moved = user("shop", "authentication: {type: tls}", mayWrite("name: orders"));
-        String kept = "the user shop still has a password for SCRAM-SHA-512, ACLs, quotas;"
+        String kept = "the user shop still has a password for SCRAM-SHA-256 and SCRAM-SHA-512, ACLs, quotas;"
                 + " remove that with 'ottla configs' and 'ottla kafka-acls'";
         admin.applyWith(0, SHOP);
 
@@ -328,6 +328,7 @@ class ApplyProgramTest {
         admin.applyWith(0, SHOP);
 
         assertThat(admin.applyWith(0, user("shop"), "--check"))
-                .contains("the user shop keeps what the files leave out: a password for SCRAM-SHA-512, ACLs, quotas");
+                .contains(
+                        "the user shop keeps what the files leave out: a password for SCRAM-SHA-256 and SCRAM-SHA-512, ACLs, quotas");
     }
 }

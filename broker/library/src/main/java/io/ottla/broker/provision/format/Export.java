@@ -46,7 +46,17 @@ public final class Export {
     private final List<String> leftOut = new ArrayList<>();
 
     public Export(Found found) {
-        new TreeMap<>(found.topics()).forEach(this::writeTopic);
+        this(found, Set.of());
+    }
+
+    /** @param undescribed the topics whose settings are unknown. An empty {@code config} would reset them */
+    public Export(Found found, Set<String> undescribed) {
+        new TreeMap<>(found.topics()).forEach((name, topic) -> {
+            writeTopic(name, topic);
+            if (!undescribed.contains(name)) {
+                writeConfig(topic.config());
+            }
+        });
         Map<String, List<Acl>> acls = aclsByUser(found.acls());
         Map<String, Map<String, Double>> quotas = quotasByUser(found.quotas());
         Stream.concat(acls.keySet().stream(), quotas.keySet().stream())
@@ -115,7 +125,6 @@ public final class Export {
         }
         lines.add("  partitions: " + topic.partitions());
         lines.add("  replicas: " + topic.replicas().last());
-        writeConfig(topic.config());
     }
 
     /** The checksum keeps {@code Orders} and {@code ORDERS} apart. */

@@ -5,26 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.broker.text.FileText;
 import io.ottla.broker.text.LogText;
 import io.ottla.broker.text.Typos;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A value in a document, with its key and its place. Each method that expects a form throws a {@link
  * WrongDeclarationException} for another one.
  */
 record Field(String file, int line, String key, Value value) {
-    /** A number with an exponent, as Helm and Java print large ones. */
-    private static final Pattern WITH_EXPONENT = Pattern.compile("-?\\d(?:\\.\\d{1,30}[eE]\\+?|[eE]\\+)\\d{1,3}");
-
     private static final Pattern DECIMAL = Pattern.compile("\\d{1,30}(?:\\.\\d{1,30})?");
-
-    /** From here on, a double lacks some whole numbers. */
-    private static final BigDecimal ROUNDED_FROM = BigDecimal.valueOf(1L << 53);
 
     private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\\u2018-\\u201F]");
 
@@ -126,23 +118,8 @@ record Field(String file, int line, String key, Value value) {
         return choices.get(index);
     }
 
-    /** The value of a setting. A list is joined by commas, and a whole number loses its exponent. */
-    String setting() {
-        if (value instanceof Items list) {
-            return list.items().stream().map(Field::text).collect(Collectors.joining(","));
-        }
-        if (!WITH_EXPONENT.matcher(text()).matches()) {
-            return text();
-        }
-        BigDecimal number = new BigDecimal(text()).stripTrailingZeros();
-        if (number.abs().compareTo(ROUNDED_FROM) >= 0) {
-            throw wrong(key + " is " + text() + ", which may have been rounded; write all its digits, in quotes");
-        }
-        return number.scale() <= 0 ? number.toPlainString() : text();
-    }
-
     double positiveNumber() {
-        String digits = setting();
+        String digits = PlainValues.number(this);
         double number = DECIMAL.matcher(digits).matches() ? Double.parseDouble(digits) : 0;
         if (number == 0) {
             throw wrong(key + " must be a number above 0, not " + LogText.quoted(digits));
@@ -151,7 +128,7 @@ record Field(String file, int line, String key, Value value) {
     }
 
     int count(int max) {
-        String digits = setting();
+        String digits = PlainValues.number(this);
         if (!digits.matches("[1-9]\\d{0,9}") || Long.parseLong(digits) > max) {
             throw wrong(key + " must be a whole number from 1 to " + max + ", not " + LogText.quoted(digits));
         }

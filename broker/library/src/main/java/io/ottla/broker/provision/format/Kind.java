@@ -2,19 +2,21 @@ package io.ottla.broker.provision.format;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The kinds of resources that declare something. */
 enum Kind {
-    TOPIC("KafkaTopic", "kafka.strimzi.io/v1", "kafka.strimzi.io/v1beta2"),
-    USER("KafkaUser", "kafka.strimzi.io/v1", "kafka.strimzi.io/v1beta2"),
-    GROUP("KafkaGroup", "ottla.io/v1");
+    TOPIC("KafkaTopic", "kafka.strimzi.io", "v1", "v1beta2", "v1beta1", "v1alpha1"),
+    USER("KafkaUser", "kafka.strimzi.io", "v1", "v1beta2", "v1beta1", "v1alpha1"),
+    GROUP("KafkaGroup", "ottla.io", "v1");
 
     private final String word;
     private final List<String> apiVersions;
 
-    Kind(String word, String... apiVersions) {
+    Kind(String word, String apiGroup, String... versions) {
         this.word = word;
-        this.apiVersions = List.of(apiVersions);
+        this.apiVersions =
+                Stream.of(versions).map(version -> apiGroup + "/" + version).toList();
     }
 
     /** Empty for a resource of another program. A misspelt kind is refused, since its resource would go missing. */

@@ -2,6 +2,7 @@ package io.ottla.broker.provision.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.FileText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,25 @@ final class Passwords {
         }
     }
 
-    /** @param password the field of that name in a user's authentication */
-    String of(Field password) {
+    /** Checks the form of the field, and looks for no password. */
+    static String unread(Field password) {
+        Field reference = referenceIn(password);
+        fileName(reference.get("name"));
+        fileName(reference.get("key"));
+        return Declared.User.UNREAD;
+    }
+
+    private static Field referenceIn(Field password) {
         if (password.value() instanceof Field.Text) {
             throw password.wrong("password must name a Secret, by valueFrom.secretKeyRef with name and key");
         }
         Field source = password.only("valueFrom").get("valueFrom").only("secretKeyRef");
-        Field reference = source.get("secretKeyRef").only("name", "key", "optional");
+        return source.get("secretKeyRef").only("name", "key", "optional");
+    }
+
+    /** @param password the field of that name in a user's authentication */
+    String of(Field password) {
+        Field reference = referenceIn(password);
         String name = fileName(reference.get("name"));
         String key = fileName(reference.get("key"));
         String subject = "the password in " + name + "/" + key;

@@ -45,7 +45,13 @@ public final class ResourceFiles {
      * @param skipped gets a line for each resource that is left out
      */
     public Declared read(List<Path> secretFolders, Consumer<String> skipped) {
-        return new ResourceReader(documents, secretFolders, skipped).read();
+        ResourceReader reader = new ResourceReader(documents, skipped);
+        return reader.read(new Passwords(reader.secrets(), secretFolders)::of);
+    }
+
+    /** Needs no secrets: each password is {@link Declared.User#UNREAD}. */
+    public Declared readWithoutPasswords(Consumer<String> skipped) {
+        return new ResourceReader(documents, skipped).read(Passwords::unread);
     }
 
     static String textOf(Path file) {

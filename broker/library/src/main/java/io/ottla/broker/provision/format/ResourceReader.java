@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.ConfigKey;
+import io.ottla.controller.configdef.ConfigType;
 import io.ottla.controller.decide.TopicNames;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,22 +25,27 @@ final class ResourceReader {
     private static final String SECRET = "Secret";
 
     private final List<Field> resources;
-    private final Passwords passwords;
+    private final List<Field> secrets;
     private final Consumer<String> skipped;
 
     /** The place of each topic, user and group so far. */
     private final Map<String, String> places = new HashMap<>();
 
-    ResourceReader(List<Field> documents, List<Path> secretFolders, Consumer<String> skipped) {
+    ResourceReader(List<Field> documents, Consumer<String> skipped) {
         Map<Boolean, List<Field>> bySecrecy = documents.stream()
                 .flatMap(each -> isList(each) ? each.get("items").items().stream() : Stream.of(each))
                 .collect(Collectors.partitioningBy(each -> kindOf(each).equals(SECRET)));
         this.resources = bySecrecy.get(false);
-        this.passwords = new Passwords(bySecrecy.get(true), secretFolders);
+        this.secrets = bySecrecy.get(true);
         this.skipped = skipped;
     }
 
-    Declared read() {
+    List<Field> secrets() {
+        return secrets;
+    }
+
+    /** @param passwords returns the text for a user's field {@code password} */
+    Declared read(Function<Field, String> passwords) {
         List<Declared.Topic> topics = new ArrayList<>();
         List<Declared.User> users = new ArrayList<>();
         List<Declared.Group> groups = new ArrayList<>();
@@ -52,7 +60,7 @@ final class ResourceReader {
             } else {
                 switch (kind.get()) {
                     case TOPIC -> topic(resource).ifPresent(topics::add);
-                    case USER -> users.add(user(resource));
+                    case USER -> users.add(user(resource, passwords));
                     case GROUP -> groups.add(group(resource));
                 }
             }
@@ -95,10 +103,10 @@ final class ResourceReader {
                 name,
                 count(spec, "partitions", Integer.MAX_VALUE),
                 count(spec, "replicas", Short.MAX_VALUE),
-                spec.find("config").map(ResourceReader::config)));
+                spec.find("config").map(fields -> config(fields, ConfigDefinitions.topic()))));
     }
 
-    private Declared.User user(Field resource) {
+    private Declared.User user(Field resource, Function<Field, String> passwords) {
         Declared.User user = UserFormat.read(resource, passwords);
         claim("the user " + user.name(), resource);
         return user;
@@ -108,17 +116,19 @@ final class ResourceReader {
         String name = nameOf(resource).name();
         claim("the group " + name, resource);
         Optional<Field> config = resource.get("spec").only("config").find("config");
-        return new Declared.Group(resource.place(), name, config.map(ResourceReader::config));
+        return new Declared.Group(
+                resource.place(), name, config.map(fields -> config(fields, ConfigDefinitions.group())));
     }
 
     private static OptionalInt count(Field spec, String key, int max) {
         return spec.find(key).stream().mapToInt(field -> field.count(max)).findFirst();
     }
 
-    private static Map<String, String> config(Field config) {
+    private static Map<String, String> config(Field config, ConfigDefinitions keys) {
         Map<String, String> values = new TreeMap<>();
         config.entries().forEach((key, field) -> {
-            String value = field.setting();
+            String value = PlainValues.setting(
+                    field, keys.find(key).map(ConfigKey::type).orElse(ConfigType.STRING));
             if ((key + value).getBytes(UTF_8).length > Short.MAX_VALUE) {
                 throw field.wrong("this setting is too long for the protocol");
             }

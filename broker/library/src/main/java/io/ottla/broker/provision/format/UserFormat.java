@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads a {@code KafkaUser}, and knows which ACLs and quotas it can hold. */
@@ -46,7 +47,7 @@ final class UserFormat {
     }
 
     /** Ignores the fields about the Secrets and certificates that Strimzi would make. */
-    static Declared.User read(Field resource, Passwords passwords) {
+    static Declared.User read(Field resource, Function<Field, String> passwords) {
         Field spec = resource.get("spec").only("authentication", "authorization", "quotas", "template");
         Optional<Field> login = spec.find("authentication");
         boolean usesScram = login.isPresent() && isScram(login.get());
@@ -57,7 +58,7 @@ final class UserFormat {
                 name,
                 usesScram,
                 login.flatMap(fields -> fields.find("password"))
-                        .map(password -> new Password(name, Declared.User.MECHANISM, passwords.of(password))),
+                        .map(password -> new Password(name, Declared.User.MECHANISM, passwords.apply(password))),
                 spec.find("authorization").map(rights -> acls(rights, Declared.User.PRINCIPAL_TYPE + name)),
                 spec.find("quotas").map(UserFormat::quotas));
     }

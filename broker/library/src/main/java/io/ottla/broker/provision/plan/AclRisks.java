@@ -40,7 +40,7 @@ public final class AclRisks {
                             place,
                             "the last ACL on " + resource + " goes, so " + OPEN_KEY + " opens it to all users")));
         }
-        return new Plan(plan.changes(), plan.errors(), harms, plan.notes());
+        return new Plan(plan.changes(), plan.errors(), harms, plan.mismatches(), plan.notes());
     }
 
     /** Returns the plan with the possible risks among its notes, for a cluster that does not tell its rules. */
@@ -57,7 +57,7 @@ public final class AclRisks {
                 .keySet()
                 .forEach(resource -> notes.add("the last ACL on " + resource
                         + " goes, which opens it to all users if the brokers set " + OPEN_KEY));
-        return new Plan(plan.changes(), plan.errors(), plan.harms(), notes);
+        return new Plan(plan.changes(), plan.errors(), plan.harms(), plan.mismatches(), notes);
     }
 
     /** Each stage counts: a first denial closes an open cluster before the author's own grant arrives. */

@@ -5,12 +5,14 @@ import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ScramMechanism;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
-/** One change to a cluster. It happens as a whole or not at all. */
+/** One change to a cluster. Apart from a password, it happens as a whole or not at all. */
 public sealed interface Change {
     /**
      * The kinds of changes, in the order in which they are made. In this order, a right that a user has before and after
@@ -153,8 +155,13 @@ public sealed interface Change {
         }
     }
 
-    /** @param isFirst false if the user has a password, which may be the same */
-    record SetPassword(String place, Password password, boolean isFirst) implements Change {
+    /**
+     * Takes a request for each mechanism, so it can be cut short. The mechanism of {@code password} comes last.
+     *
+     * @param isFirst false if the user has a password, which may be the same
+     */
+    record SetPassword(String place, Password password, Set<ScramMechanism> mechanisms, boolean isFirst)
+            implements Change {
         @Override
         public Stage stage() {
             return Stage.SET_PASSWORD;
@@ -167,10 +174,7 @@ public sealed interface Change {
 
         @Override
         public String text() {
-            return "set the password of " + name() + (isFirst ? "" : " again")
-                    + (password.mechanism() == Declared.User.MECHANISM
-                            ? ""
-                            : " for " + password.mechanism().saslName());
+            return "set the password of " + name() + (isFirst ? "" : " again");
         }
     }
 }

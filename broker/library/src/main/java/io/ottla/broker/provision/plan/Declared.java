@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * The resources that a cluster shall have. Each has its {@code place} for messages, such as {@code shop.yaml, line 3}.
@@ -31,6 +32,25 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
                     replicas.orElse(CreateTopics.DEFAULT),
                     TopicKeyTable.setByUsers(config.orElse(Map.of())));
         }
+
+        /** Also lowers {@code min.insync.replicas}, which the fewer replicas could not meet. */
+        public Topic withReplicasAtMost(int max) {
+            return new Topic(
+                    place,
+                    name,
+                    partitions,
+                    replicas.stream().map(count -> Math.min(count, max)).findAny(),
+                    config.map(own -> lowered(own, max)));
+        }
+
+        private static Map<String, String> lowered(Map<String, String> config, int max) {
+            Map<String, String> lowered = new TreeMap<>(config);
+            lowered.computeIfPresent(
+                    "min.insync.replicas",
+                    (key, text) ->
+                            text.matches("\\d{1,9}") && Integer.parseInt(text) > max ? Integer.toString(max) : text);
+            return lowered;
+        }
     }
 
     /**
@@ -50,7 +70,10 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
         /** Precedes the name of a user with a certificate. */
         public static final String COMMON_NAME = "CN=";
 
-        /** The only one that the format has. */
+        /** The text of a password that is named, but was not read. */
+        public static final String UNREAD = "";
+
+        /** The only one that the format names. A password is set for the other too, since a listener may offer either. */
         public static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
 
         /** The name that the same resource has with the other kind of login. */
@@ -60,6 +83,11 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
     }
 
     public record Group(String place, String name, Optional<Map<String, String>> config) {}
+
+    public Declared withReplicasAtMost(int max) {
+        return new Declared(
+                topics.stream().map(topic -> topic.withReplicasAtMost(max)).toList(), users, groups);
+    }
 
     public boolean isEmpty() {
         return equals(NOTHING);

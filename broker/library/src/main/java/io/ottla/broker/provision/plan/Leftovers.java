@@ -2,12 +2,14 @@ package io.ottla.broker.provision.plan;
 
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.image.ScramMechanism;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names the passwords, ACLs and quotas that Strimzi would take from the declared users. A plan leaves them alone, since
@@ -54,12 +56,24 @@ public final class Leftovers {
                 .toList();
     }
 
+    /** Names the users whose password was set elsewhere, and for only one mechanism. */
+    public List<String> ofSingleMechanisms() {
+        return declared.users().stream()
+                .filter(Declared.User::usesScram)
+                .map(Declared.User::name)
+                .filter(found.scramUsers()::containsKey)
+                .flatMap(name -> Stream.of(ScramMechanism.values())
+                        .filter(mechanism -> !found.scramUsers().get(name).contains(mechanism))
+                        .map(mechanism -> "the user " + name + " has no password for " + mechanism.saslName()))
+                .toList();
+    }
+
     private Optional<String> undeclaredParts(Declared.User user) {
         List<String> parts = new ArrayList<>();
-        if (!user.usesScram()) {
-            found.scramUsers().getOrDefault(user.name(), Set.of()).stream()
-                    .sorted()
-                    .forEach(mechanism -> parts.add("a password for " + mechanism.saslName()));
+        Set<ScramMechanism> mechanisms = found.scramUsers().getOrDefault(user.name(), Set.of());
+        if (!user.usesScram() && !mechanisms.isEmpty()) {
+            parts.add("a password for "
+                    + mechanisms.stream().sorted().map(ScramMechanism::saslName).collect(Collectors.joining(" and ")));
         }
         if (user.acls().isEmpty() && principalsWithAcls.contains(Declared.User.PRINCIPAL_TYPE + user.name())) {
             parts.add("ACLs");

@@ -9,9 +9,11 @@ import java.util.stream.Stream;
  * @param changes in the order in which they must be made
  * @param errors the declarations that no change can fulfil
  * @param harms the effects of the changes that need the user's consent
- * @param notes the differences that are left as they are
+ * @param mismatches the differences that only another tool can remove
+ * @param notes the parts that are left as they are on purpose
  */
-public record Plan(List<Change> changes, List<Problem> errors, List<Problem> harms, List<String> notes) {
+public record Plan(
+        List<Change> changes, List<Problem> errors, List<Problem> harms, List<Problem> mismatches, List<String> notes) {
     /** Makes the inside of each declared resource match. */
     public static Plan toMatch(Declared declared, Found found) {
         return new Planner(found, Planner.Reach.MATCH).plan(declared);
@@ -27,6 +29,7 @@ public record Plan(List<Change> changes, List<Problem> errors, List<Problem> har
                 changes,
                 errors,
                 harms,
+                mismatches,
                 Stream.concat(notes.stream(), more.stream()).toList());
     }
 

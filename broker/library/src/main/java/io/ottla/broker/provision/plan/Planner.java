@@ -1,7 +1,6 @@
 package io.ottla.broker.provision.plan;
 
 import io.ottla.broker.peer.client.Quotas;
-import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.TopicKeyTable;
@@ -9,6 +8,7 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +32,7 @@ final class Planner {
     private final List<Change> changes = new ArrayList<>();
     private final List<Problem> errors = new ArrayList<>();
     private final List<Problem> harms = new ArrayList<>();
+    private final List<Problem> mismatches = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     Planner(Found found, Reach reach) {
@@ -49,7 +50,12 @@ final class Planner {
             planPassword(user);
         }
         changes.sort(Comparator.comparing(Change::stage));
-        return new Plan(List.copyOf(changes), List.copyOf(errors), List.copyOf(harms), List.copyOf(notes));
+        return new Plan(
+                List.copyOf(changes),
+                List.copyOf(errors),
+                List.copyOf(harms),
+                List.copyOf(mismatches),
+                List.copyOf(notes));
     }
 
     private void planTopic(Declared.Topic topic) {
@@ -100,8 +106,10 @@ final class Planner {
         present.stream()
                 .filter(count -> count != wanted)
                 .findFirst()
-                .ifPresent(count -> notes.add("the topic " + topic.name() + " keeps its replication factor of " + count
-                        + ", not " + wanted + (count < wanted ? "; 'ottla balance --replicas' raises it" : "")));
+                .ifPresent(count -> mismatches.add(Problem.lasting(
+                        topic.place(),
+                        "the topic " + topic.name() + " keeps its replication factor of " + count + ", not " + wanted
+                                + (count < wanted ? "; 'ottla balance --replicas' raises it" : ""))));
     }
 
     private void planGroup(Declared.Group group, Map<String, String> wanted) {
@@ -142,27 +150,19 @@ final class Planner {
 
     private void planPassword(Declared.User user) {
         Set<ScramMechanism> present = found.scramUsers().getOrDefault(user.name(), Set.of());
-        if (reach == Reach.MATCH) {
-            user.password().ifPresent(password -> planOtherMechanisms(user, password, present));
-        }
         boolean isFirst = !present.contains(Declared.User.MECHANISM);
+        // A start adds no mechanism to a finished user, whose password may have been changed since.
         if (user.password().isPresent() && (isFirst || reach == Reach.MATCH)) {
-            changes.add(new Change.SetPassword(user.place(), user.password().get(), isFirst));
-        } else if (user.usesScram() && isFirst) {
+            Set<ScramMechanism> mechanisms = EnumSet.allOf(ScramMechanism.class);
+            if (reach == Reach.ADD) {
+                mechanisms.removeAll(present);
+            }
+            changes.add(new Change.SetPassword(user.place(), user.password().get(), mechanisms, isFirst));
+        } else if (user.usesScram() && present.isEmpty()) {
             errors.add(Problem.lasting(
                     user.place(),
                     "the new user " + user.name()
                             + " needs a password; name one in authentication.password.valueFrom.secretKeyRef"));
-        }
-    }
-
-    /** The former password would otherwise stay valid for them. */
-    private void planOtherMechanisms(Declared.User user, Password password, Set<ScramMechanism> present) {
-        for (ScramMechanism other : present) {
-            if (other != password.mechanism()) {
-                changes.add(
-                        new Change.SetPassword(user.place(), new Password(user.name(), other, password.text()), false));
-            }
         }
     }
 
