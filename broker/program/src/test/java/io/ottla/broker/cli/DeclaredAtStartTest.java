@@ -261,11 +261,24 @@ class DeclaredAtStartTest {
     void theAuditLogHasTheRightsThatANodeAddsButNotItsTopics() throws Exception {
         try (LogLines log = new LogLines(AuditLine.LOGGER);
                 Ottla node = Ottla.start(declaring(single(), fileWith(SHOP)).build())) {
-            assertThat(firstAnswer("undeclared").partitions()).hasSize(1);
             assertThat(log.everything()).contains("acl-created", "password-set").doesNotContain("topic-created");
 
             DeclaringUser.at(node).applyWith(0, topic("asked", ""));
             assertThat(log.everything()).containsOnlyOnce("topic-created");
+        }
+    }
+
+    @Test
+    void theAuditLogNamesTheClientThatFirstUsesATopic() throws Exception {
+        try (LogLines log = new LogLines(AuditLine.LOGGER);
+                Ottla node = Ottla.start(single().build())) {
+            firstAnswer("used");
+            firstAnswer("used");
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("User:ANONYMOUS", "topic-created", "\"used\"", "first-use");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.schemas;
 
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.shard.Pool;
 import io.ottla.schemas.decide.Deletion;
 import io.ottla.schemas.decide.Reason;
@@ -114,15 +115,16 @@ public final class SchemaService implements Schemas {
             return new Outcome(null, changes.isEmpty() ? List.of() : topic.recordsFor(changes));
         };
         return untilClosed(catchUps.begin()
-                .thenCompose(reading -> change(reading, some))
+                .thenCompose(reading -> change(reading, some, Actor.THIS_NODE))
                 .thenCompose(
                         outcome -> outcome.records().isEmpty() ? CompletableFuture.completedFuture(null) : clear()));
     }
 
     /** Answers a request of the API. The result does not fail. */
-    public CompletableFuture<Response> answer(Request request, Rights rights) {
+    public CompletableFuture<Response> answer(Request request, Requester requester) {
         Reach reach = node.leader().isMissing() ? Reach.NO_LEADER : Reach.WHOLE;
-        return untilClosed(answerFromImage(request, rights, reach, () -> answerAfterCatchUp(request, rights)))
+        return untilClosed(answerFromImage(
+                        request, requester.rights(), reach, () -> answerAfterCatchUp(request, requester)))
                 .exceptionally(SchemaService::errorFor);
     }
 
@@ -140,21 +142,22 @@ public final class SchemaService implements Schemas {
                         known -> known.map(CompletableFuture::completedFuture).orElseGet(otherwise));
     }
 
-    private CompletableFuture<Response> answerAfterCatchUp(Request request, Rights rights) {
+    private CompletableFuture<Response> answerAfterCatchUp(Request request, Requester requester) {
+        Rights rights = requester.rights();
         CompletableFuture<Reading> caughtUp = catchUps.begin();
         Function<SchemaTopic, Outcome> decide = topic -> api.decide(request, topic, rights);
         return caughtUp.handle((reading, failure) -> Optional.ofNullable(failure))
                 .thenCompose(failure -> failure.isEmpty()
-                        ? change(caughtUp.join(), decide).thenApply(Outcome::response)
+                        ? change(caughtUp.join(), decide, requester.actor()).thenApply(Outcome::response)
                         : answerFromImage(
                                 request, rights, Reach.CUT_OFF, () -> CompletableFuture.failedFuture(failure.get())));
     }
 
-    private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide) {
+    private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide, Actor actor) {
         return check(() -> decide.apply(reading.basis()))
                 .thenCompose(outcome -> outcome.records().isEmpty()
                         ? CompletableFuture.completedFuture(outcome)
-                        : writer.write(reading, outcome, decide));
+                        : writer.write(reading, outcome, decide, actor));
     }
 
     private <T> CompletableFuture<T> check(Supplier<T> task) {

@@ -2,6 +2,8 @@ package io.ottla.broker.schemas;
 
 import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Writes this node's changes to the topic, one after the other. Any thread may use it. */
 final class TopicWriter {
@@ -47,8 +50,10 @@ final class TopicWriter {
      *
      * @param decide is asked again if the topic has changed since {@code basis}
      */
-    CompletableFuture<Outcome> write(Reading basis, Outcome decided, Function<SchemaTopic, Outcome> decide) {
-        return thread.submit(waiting -> new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run());
+    CompletableFuture<Outcome> write(
+            Reading basis, Outcome decided, Function<SchemaTopic, Outcome> decide, Actor actor) {
+        return thread.submit(
+                waiting -> new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run(actor));
     }
 
     /** The attempts of one change. At most one of them can arrive, since each needs the log's end that it has read. */
@@ -71,16 +76,20 @@ final class TopicWriter {
             this.deadline = deadline;
         }
 
-        Outcome run() {
+        Outcome run(Actor actor) {
             reader.watchFor(mark);
             while (true) {
                 CompletableFuture<Void> news = reader.news();
                 try {
                     attempt(reader.reading());
+                    linesOf(actor).forEach(AuditLine::write);
                     return outcome;
                 } catch (UnavailableException unavailable) {
                     deadline.within(PAUSE_MS).awaitEnd(news);
                     if (deadline.isOver()) {
+                        if (mayHaveArrived) {
+                            linesOf(actor).forEach(line -> line.unconfirmed().write());
+                        }
                         throw new Refusal(
                                 Reason.TIMEOUT,
                                 "The topic " + SchemaTopic.NAME + " has not taken the change in time: "
@@ -89,6 +98,11 @@ final class TopicWriter {
                     }
                 }
             }
+        }
+
+        private Stream<AuditLine> linesOf(Actor actor) {
+            return outcome.changes().stream()
+                    .flatMap(new SchemaLines(actor, basis.topic().registry())::of);
         }
 
         private void attempt(Reading reading) throws UnavailableException {

@@ -1,5 +1,6 @@
 package io.ottla.schemas.rest;
 
+import io.ottla.schemas.image.Change;
 import io.ottla.schemas.topic.TopicRecord;
 import java.util.List;
 
@@ -8,5 +9,10 @@ import java.util.List;
  *
  * @param records empty if the answer holds as it is. Otherwise they have to follow the image's last record at once. If
  *     the log has moved on, the request is decided again
+ * @param changes what the request itself does. The records may also keep the topic in order
  */
-public record Outcome(Response response, List<TopicRecord> records) {}
+public record Outcome(Response response, List<TopicRecord> records, List<Change> changes) {
+    public Outcome(Response response, List<TopicRecord> records) {
+        this(response, records, List.of());
+    }
+}

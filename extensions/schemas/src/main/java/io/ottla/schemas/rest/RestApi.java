@@ -91,7 +91,7 @@ public final class RestApi {
                 throw new TooLargeException("The registry is full: its schemas and settings may take " + bytesMax
                         + " bytes of heap. Delete versions permanently, or give the brokers more heap.");
             }
-            return new Outcome(decided.result(), topic.recordsFor(decided.changes()));
+            return new Outcome(decided.result(), topic.recordsFor(decided.changes()), decided.changes());
         } catch (Refusal refusal) {
             return new Outcome(Response.error(refusal.reason(), refusal.getMessage()), List.of());
         } catch (TooLargeException tooLarge) {

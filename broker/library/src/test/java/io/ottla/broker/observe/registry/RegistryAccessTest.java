@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.append.ConditionalAppend;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
@@ -103,6 +105,45 @@ class RegistryAccessTest {
                         .set("authorizer.class.name", OwnAuthorizer.class.getName())
                         .set("principal.builder.class", CapitalNames.class.getName()),
                 "User:ALICE");
+    }
+
+    @Test
+    void eachChangeGivesOneLineWithItsUser() throws Exception {
+        Settings settings = withLogins("SASL_PLAINTEXT")
+                .set("principal.builder.class", CapitalNames.class.getName())
+                .build();
+        try (Ottla broker = Ottla.start(settings);
+                LogLines log = new LogLines(AuditLine.LOGGER)) {
+            RegistryClient admin = RegistryClient.of(broker).as("admin", "of-admin");
+            admin.as("alice", "of-alice").register("refused", "id");
+            for (int round = 0; round < 2; round++) {
+                admin.idOf("a", "id");
+                admin.send("PUT", "/config", "{\"compatibility\":\"NONE\"}");
+                admin.send("PUT", "/mode/b", "{\"mode\":\"READONLY\"}");
+            }
+            admin.idOf("a", "other");
+            admin.send("PUT", "/config", "{\"defaultMetadata\":{\"properties\":{\"token\":\"hush\"}}}");
+            for (String path : List.of(
+                    "/subjects/a/versions/1", "/subjects/a", "/subjects/a/versions/1?permanent=true", "/mode/b")) {
+                admin.send("DELETE", path, "");
+            }
+
+            assertThat(log.lines())
+                    .map(line -> line.replace('"', '\''))
+                    .allMatch(line ->
+                            line.startsWith("{'user':'User:ADMIN','address':'127.0.0.1','client':'schema-registry'"))
+                    .map(line -> line.replaceAll(".*'change':|}$", ""))
+                    .containsExactly(
+                            "'schema-registered','subject':'a','version':1,'id':1",
+                            "'subject-setting-changed','subject':'','key':'compatibilityLevel','from':null,'to':'NONE'",
+                            "'subject-setting-changed','subject':'b','key':'mode','from':null,'to':'READONLY'",
+                            "'schema-registered','subject':'a','version':2,'id':2",
+                            "'subject-setting-changed','subject':'','key':'defaultMetadata','from':null,'to':'[hidden]'",
+                            "'schema-deleted','subject':'a','version':1,'id':1",
+                            "'subject-deleted','subject':'a'",
+                            "'schema-purged','subject':'a','version':1,'id':1",
+                            "'subject-setting-changed','subject':'b','key':'mode','from':'READONLY','to':null");
+        }
     }
 
     private static void checkRights(Settings.Builder settings, String principal) throws Exception {

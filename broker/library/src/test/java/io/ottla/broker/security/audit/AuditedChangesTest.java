@@ -132,6 +132,21 @@ class AuditedChangesTest {
     }
 
     @Test
+    void aTopicThatIsMadeOnFirstUseHasItsClient() {
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "client.id", "early"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            int replicas = producer.partitionsFor("used").getFirst().replicas().length;
+
+            assertLines(
+                    "early",
+                    "'topic-created','topic':'used','partitions':1,'replicas':" + replicas
+                            + ",'settings':{},'cause':'first-use'");
+        }
+    }
+
+    @Test
     void partitionsAreAddedAndMoved() throws Exception {
         var first = new TopicPartition("moved", 0);
         admin.createTopics(List.of(new NewTopic("moved", Map.of(0, List.of(1, 2)))))

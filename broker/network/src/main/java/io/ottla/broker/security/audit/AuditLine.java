@@ -42,7 +42,7 @@ public final class AuditLine {
     }
 
     /** Marks a change that may or may not take effect. */
-    AuditLine unconfirmed() {
+    public AuditLine unconfirmed() {
         fields.put("unconfirmed", true);
         return this;
     }

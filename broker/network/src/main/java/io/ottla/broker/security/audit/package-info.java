@@ -5,6 +5,7 @@
  * <pre>
  *   active controller   AuditedController ─► MetadataLines    from the records of the decision, after their commit
  *   group coordinator   GroupLines                            offsets, and deleted groups
+ *   the asked broker    FirstUseLines                         topics that are made on first use
  *   any node            Actor.did                             deleted records, and the levels of loggers
  * </pre>
  */

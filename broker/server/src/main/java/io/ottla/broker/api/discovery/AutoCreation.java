@@ -2,6 +2,8 @@ package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.coordinator.TopicCreator;
 import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.security.audit.Actor;
+import io.ottla.broker.security.audit.FirstUseLines;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
@@ -38,7 +40,7 @@ public final class AutoCreation {
      *
      * @param done gets the errors by topic name, maybe on another thread. It is an error if a topic already exists
      */
-    public void create(Collection<String> names, Consumer<Map<String, ApiError>> done) {
+    public void create(Collection<String> names, Actor actor, Consumer<Map<String, ApiError>> done) {
         List<NewTopic> topics = names.stream()
                 .filter(name -> !InternalTopics.contains(name) && !isReserved.test(name))
                 .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
@@ -50,6 +52,7 @@ public final class AutoCreation {
         creator.create(new CreateTopics(topics, false), new CommandReply<>() {
             @Override
             public void done(List<CreateTopics.Outcome> outcomes) {
+                new FirstUseLines(actor).write(topics, outcomes);
                 Map<String, ApiError> errors = new HashMap<>();
                 for (CreateTopics.Outcome outcome : outcomes) {
                     if (outcome instanceof CreateTopics.Failed failed) {

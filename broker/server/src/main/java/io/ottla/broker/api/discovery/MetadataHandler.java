@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
@@ -83,6 +84,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
                     .orElseThrow()
                     .create(
                             missing,
+                            Actor.of(context),
                             errors -> context.access()
                                     .run(
                                             () -> responder.send(answer(context, request, visible, errors)),

@@ -10,11 +10,11 @@ import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.observe.web.secure.Users;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.schemas.Requester;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
-import io.ottla.schemas.rest.Rights;
 import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
 import java.util.Optional;
@@ -76,11 +76,11 @@ public final class Gate {
         return connection;
     }
 
-    Rights admit(HttpExchange exchange, ConnectionInfo connection) {
+    Requester admit(HttpExchange exchange, ConnectionInfo connection) {
         Session session = sessionOf(exchange.getRequestHeaders().getFirst("Authorization"));
         // The audit log and plug-ins need an API.
         ApiKey api = Sites.isChange(exchange.getRequestMethod()) ? ApiKey.PRODUCE : ApiKey.METADATA;
-        return UserRights.of(authorizer, session, connection, api, clockMs.getAsLong());
+        return UserRights.requester(authorizer, session, connection, api, clockMs.getAsLong());
     }
 
     private Session sessionOf(String authorization) {

@@ -10,13 +10,13 @@ import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.secure.HttpsListener;
+import io.ottla.broker.schemas.Requester;
 import io.ottla.broker.schemas.SchemaService;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
-import io.ottla.schemas.rest.Rights;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -110,10 +110,10 @@ public final class RegistryEndpoint implements AutoCloseable {
         }
         ConnectionInfo connection = now.gate().connectionOf(exchange);
         try {
-            Rights rights = now.gate().admit(exchange, connection);
+            Requester requester = now.gate().admit(exchange, connection);
             Request request = Request.of(
                     exchange.getRequestMethod(), target(exchange.getRequestURI()), own.read(exchange.getRequestBody()));
-            return now.service().answer(request, rights).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return now.service().answer(request, requester).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the request has ended", e);

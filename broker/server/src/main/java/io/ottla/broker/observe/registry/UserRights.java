@@ -6,6 +6,8 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.UndecidedException;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Session;
+import io.ottla.broker.schemas.Requester;
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
@@ -27,17 +29,28 @@ public final class UserRights implements Rights {
 
     /** Waits for a principal builder. This and each later question throw a {@link Refusal} if a plug-in fails. */
     public static Rights of(Authorizer authorizer, Session session, ConnectionInfo connection, ApiKey api, long nowMs) {
+        return requester(authorizer, session, connection, api, nowMs).rights();
+    }
+
+    /** Like {@link #of}, with the user's name as the authorizer sees it. */
+    public static Requester requester(
+            Authorizer authorizer, Session session, ConnectionInfo connection, ApiKey api, long nowMs) {
+        var principal = session.principal();
         Access access = authorizer.accessOf(session.principal(), connection, api);
         if (authorizer.waitsFor(connection)) {
             var context = new RequestContext(
                     connection, session.principal(), (short) api.versions().highest(), 0, CLIENT_ID, 0, nowMs, access);
             try {
-                access = authorizer.admit(context, session, api).access();
+                RequestContext admitted = authorizer.admit(context, session, api);
+                access = admitted.access();
+                principal = admitted.principal();
             } catch (UndecidedException failed) {
                 throw undecided();
             }
         }
-        return access.isUnlimited() ? Rights.ALL : new UserRights(access);
+        var actor =
+                new Actor(principal.toString(), connection.remote().getAddress().getHostAddress(), CLIENT_ID);
+        return new Requester(actor, access.isUnlimited() ? Rights.ALL : new UserRights(access));
     }
 
     private static Refusal undecided() {

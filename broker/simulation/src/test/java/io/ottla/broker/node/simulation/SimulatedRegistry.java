@@ -2,6 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.schemas.Requester;
+import io.ottla.broker.security.audit.Actor;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.Rights;
@@ -42,7 +44,7 @@ record SimulatedRegistry(SimulatedCluster cluster) {
 
     static CompletableFuture<Response> send(SimulatedProcess node, Request request) {
         node.wake();
-        return node.schemas().answer(request, Rights.ALL);
+        return node.schemas().answer(request, new Requester(Actor.THIS_NODE, Rights.ALL));
     }
 
     SimulatedProcess node(int id) {

@@ -5,6 +5,7 @@ import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.observe.registry.UserRights;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.schemas.Requester;
 import io.ottla.broker.schemas.Schemas;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.schemas.rest.Outcome;
@@ -33,7 +34,7 @@ public final class OwnRegistry {
      * @param rehearsal decides a request, and writes nothing
      */
     public record Routes(
-            BiFunction<Request, Rights, CompletableFuture<Response>> answer,
+            BiFunction<Request, Requester, CompletableFuture<Response>> answer,
             BiFunction<Request, Rights, CompletableFuture<Outcome>> rehearsal) {}
 
     private final Schemas schemas;
@@ -70,19 +71,19 @@ public final class OwnRegistry {
 
     /** Answers a request of the registry's API, with the rights of the console's user. */
     public Response answer(ClusterClient.Home home, Request request) throws IOException {
-        return asUser(home, rights -> routes.answer().apply(request, rights));
+        return asUser(home, user -> routes.answer().apply(request, user));
     }
 
     /** Tells what {@link #answer} would do, and changes nothing. */
     public Outcome rehearse(ClusterClient.Home home, Request request) throws IOException {
-        return asUser(home, rights -> routes.rehearsal().apply(request, rights));
+        return asUser(home, user -> routes.rehearsal().apply(request, user.rights()));
     }
 
-    private <T> T asUser(ClusterClient.Home home, Function<Rights, CompletableFuture<T>> call) throws IOException {
+    private <T> T asUser(ClusterClient.Home home, Function<Requester, CompletableFuture<T>> call) throws IOException {
         ConnectionInfo connection = connectionOf(home);
         try {
-            return call.apply(
-                            UserRights.of(authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
+            return call.apply(UserRights.requester(
+                            authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException late) {
             throw new IOException("the registry has not answered in time", late);
