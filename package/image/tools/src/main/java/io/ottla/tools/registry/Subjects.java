@@ -1,6 +1,7 @@
 package io.ottla.tools.registry;
 
 import io.ottla.schemas.image.Config;
+import io.ottla.schemas.image.Mode;
 import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.VersionKey;
@@ -81,6 +82,27 @@ public final class Subjects {
                     return new Config(fields);
                 })
                 .orElse(Config.EMPTY);
+    }
+
+    /** The mode that holds for a registration. Empty if the registry lacks modes, or hides them from this user. */
+    public Optional<Mode> mode(SubjectName subject) {
+        SubjectName target = ifTold("/config/", subject, Config.ALIAS)
+                .map(alias -> SubjectName.parse(alias, subject.context()))
+                .orElse(subject);
+        return ifTold("/mode/", target, "mode").flatMap(Mode::named);
+    }
+
+    private Optional<String> ifTold(String route, SubjectName subject, String field) {
+        try {
+            return Optional.of(registry.get(route + encoded(subject) + "?defaultToGlobal=true"))
+                    .filter(RegistryClient.Answer::isOk)
+                    .flatMap(RegistryClient.Answer::json)
+                    .map(json -> json.values().get(field))
+                    .map(Object::toString)
+                    .filter(text -> !text.isEmpty());
+        } catch (RegistryException notImplemented) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the reasons against the schema as the subject's next version. */

@@ -12,13 +12,15 @@ import java.util.stream.Stream;
  * What has become of one file.
  *
  * @param stored its version, if the registry has it
- * @param problems sentences on why it is incompatible
+ * @param problems sentences on why it is incompatible or refused
  */
 record Outcome(Bundle.Member member, State state, Optional<Subjects.Stored> stored, List<String> problems) {
     enum State {
         UNCHANGED,
         COMPATIBLE,
         INCOMPATIBLE,
+        /** Compatible, but the subject's mode takes no new version. */
+        REFUSED,
         REGISTERED
     }
 
@@ -29,6 +31,7 @@ record Outcome(Bundle.Member member, State state, Optional<Subjects.Stored> stor
             case UNCHANGED -> " is already ";
             case COMPATIBLE -> " can be registered under ";
             case INCOMPATIBLE -> " is incompatible with ";
+            case REFUSED -> " cannot be registered under ";
             case REGISTERED -> " is now ";
         };
         return Stream.concat(

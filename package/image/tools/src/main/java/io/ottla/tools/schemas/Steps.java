@@ -97,13 +97,16 @@ record Steps(Subjects subjects, Parser parser, PrintStream out, boolean isJson) 
         }
     }
 
-    /** Ends the command if a file is incompatible. */
+    /** Ends the command if a file cannot be registered. */
     private List<Outcome> checked(List<Bundle.Member> bundle, Submission submission) {
         List<Outcome> outcomes = new ArrayList<>();
         bundle.forEach(member -> outcomes.add(submission.check(member)));
-        if (outcomes.stream().anyMatch(outcome -> outcome.state() == Outcome.State.INCOMPATIBLE)) {
+        if (outcomes.stream().anyMatch(outcome -> !outcome.problems().isEmpty())) {
             print(outcomes);
-            throw new FailedException("a file is incompatible; nothing was registered");
+            boolean isIncompatible =
+                    outcomes.stream().anyMatch(outcome -> outcome.state() == Outcome.State.INCOMPATIBLE);
+            throw new FailedException((isIncompatible ? "a file is incompatible" : "a subject takes no new version")
+                    + "; nothing was registered");
         }
         return outcomes;
     }

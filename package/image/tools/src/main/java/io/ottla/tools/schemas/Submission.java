@@ -1,6 +1,7 @@
 package io.ottla.tools.schemas;
 
 import io.ottla.schemas.image.Contract;
+import io.ottla.schemas.image.Mode;
 import io.ottla.schemas.image.Reference;
 import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.SubjectName;
@@ -40,6 +41,14 @@ final class Submission {
             List<String> problems =
                     hasPlannedImport ? rehearsal.problems(subject, schema) : subjects.problems(subject, schema);
             rehearsal.plan(subject, schema);
+            Mode mode = subjects.mode(subject).orElse(Mode.READWRITE);
+            if (problems.isEmpty() && mode != Mode.READWRITE) {
+                return new Outcome(
+                        member,
+                        Outcome.State.REFUSED,
+                        Optional.empty(),
+                        List.of("The subject has the mode " + mode + ", and a new version needs READWRITE."));
+            }
             return new Outcome(
                     member,
                     problems.isEmpty() ? Outcome.State.COMPATIBLE : Outcome.State.INCOMPATIBLE,

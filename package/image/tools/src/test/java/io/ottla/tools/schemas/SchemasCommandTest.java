@@ -88,6 +88,34 @@ class SchemasCommandTest {
         assertThat(run("register orders ~/order.avsc").getLast()).contains("is now version 2");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/mode/orders, READONLY, orders",
+        "/mode/orders, IMPORT, orders",
+        "/mode, READONLY_OVERRIDE, orders",
+        "/mode/orders, READONLY, alias"
+    })
+    void aModeThatTakesNoNewVersionFailsTheCheck(String path, String mode, String subject) throws IOException {
+        write("known.avsc", "order");
+        write("order.avsc", "order note?");
+        core.register("orders", "order");
+        core.ask("PUT /config/alias", "{'alias':'orders'}");
+        core.ask("PUT " + path + "?force=true", "{'mode':'" + mode + "'}");
+
+        assertThat(run("check " + subject + " ~/known.avsc").getFirst()).contains("is already");
+        assertThatThrownBy(() -> run("check " + subject + " ~/order.avsc"))
+                .hasMessageEndingWith("nothing was registered");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("the mode " + mode);
+    }
+
+    @Test
+    void aRegistryThatHidesItsModesStillChecks() throws IOException {
+        write("order.avsc", "order");
+        registry.answer("/mode/orders?defaultToGlobal=true", 403, "{}");
+
+        assertThat(run("check orders ~/order.avsc").getFirst()).contains("can be registered");
+    }
+
     @Test
     void anImportWithoutAFileComesFromTheRegistry() throws IOException {
         write("order.avsc", "order @money");
