@@ -71,7 +71,7 @@ export function schemaCases (broker, onPage, fits) {
       const { id } = await register('quiet-33-value', file, 'PROTOBUF')
       await send([0, 0, 0, 0, id, 4, 0, 2, 8, 7], '', 'quiet-33')
       await page.locator('.message summary', { hasText: 'value in doubt' }).click()
-      await page.getByText('It is shown as A.Deposit, but may be A.Withdrawal').waitFor()
+      await page.getByText('It is shown as A.Withdrawal, but may be A.Deposit').waitFor()
       await fits(page, 'doubt')
     }),
 

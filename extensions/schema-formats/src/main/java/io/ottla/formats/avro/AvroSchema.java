@@ -7,10 +7,12 @@ import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -120,7 +122,13 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
-        return Encoding.checked(this, ValueWriter.write(root, json, types));
+        return write(json, types, JsonForm.UNSTATED).bytes();
+    }
+
+    @Override
+    public Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
+        Written written = JsonForms.write(root, json, types, form);
+        return new Written(Encoding.checked(this, written.bytes()), written.doubt());
     }
 
     @Override

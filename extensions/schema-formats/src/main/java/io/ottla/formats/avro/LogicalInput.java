@@ -4,8 +4,10 @@ import io.ottla.formats.encode.Given;
 import io.ottla.formats.encode.Whole;
 import io.ottla.schemas.format.UnencodableException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,6 +136,21 @@ final class LogicalInput {
         return logicalType.equals("duration") && fixedSize == LogicalValues.DURATION_BYTES
                 ? duration(given)
                 : given.base64();
+    }
+
+    /** Reads bytes or a fixed in Avro's own JSON. The caller checks the size. */
+    byte[] characters(Schema type, Given given) throws UnencodableException {
+        String expected = "a string with a character up to U+00FF for each byte";
+        String text = given.text(expected);
+        given.require(text.chars().allMatch(character -> character >>> Byte.SIZE == 0), expected);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        if (LogicalValues.logicalType(type).equals("decimal") && bytes.length <= LogicalValues.DECIMAL_SIZE_MAX) {
+            int precision = decimals.computeIfAbsent(type, Digits::of).precision();
+            given.require(
+                    bytes.length > 0 && new BigDecimal(new BigInteger(bytes)).precision() <= precision,
+                    "the bytes of a decimal with at most " + precision + " digits");
+        }
+        return bytes;
     }
 
     private static byte[] decimal(Given given, Digits digits, int lengthMin) throws UnencodableException {

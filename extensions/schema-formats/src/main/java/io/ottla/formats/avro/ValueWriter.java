@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.ottla.formats.encode.Given;
 import io.ottla.formats.json.text.Printing;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UnencodableException;
@@ -12,20 +13,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.avro.Schema;
 import org.apache.avro.util.internal.Accessor;
 
-/** Writes one payload from plain JSON, the reverse of {@link ValuePrinter}. A missing field gets its default. */
+/** Writes one payload from JSON, the reverse of {@link ValuePrinter}. A missing field gets its default. */
 final class ValueWriter {
     /** Defaults may nest, and branches are tried one by one. So the text's length alone does not bound the work. */
     private static final long STEPS_MIN = 2_000_000;
 
     private static final int STEPS_A_CHARACTER = 10;
     private static final int CHARACTERS_A_STEP = 16;
+    private static final Pattern LEADING_ZERO = Pattern.compile("0\\d");
 
     /** A schema spells a default in its own way: bytes as characters, and without logical types. */
     private enum Origin {
         USER,
+        /** Avro's own JSON, which is like a default but names the branches of unions. */
+        AVRO,
         DEFAULT
     }
 
@@ -34,21 +39,34 @@ final class ValueWriter {
     private final Map<String, String> types;
     private long stepsLeft;
 
-    private ValueWriter(Map<String, String> types, long steps) {
+    private Optional<Given> formDependent = Optional.empty();
+    private boolean hasSignOfAvrosForm;
+
+    /** @param characters the length of the JSON */
+    ValueWriter(Map<String, String> types, int characters) {
         this.types = types;
-        stepsLeft = steps;
+        stepsLeft = STEPS_MIN + (long) STEPS_A_CHARACTER * characters;
     }
 
-    static byte[] write(Schema root, String json, Map<String, String> types) throws UnencodableException {
-        Given given = Given.parse(json);
-        ValueWriter writer = new ValueWriter(types, STEPS_MIN + (long) STEPS_A_CHARACTER * json.length());
+    /** A part of the plain JSON that Avro's own form may read in another way. */
+    Optional<Given> formDependent() {
+        return formDependent;
+    }
+
+    /** Tells if the plain JSON has named a branch without need, or has begun a decimal with a needless zero. */
+    boolean hasSignOfAvrosForm() {
+        return hasSignOfAvrosForm;
+    }
+
+    byte[] write(Schema root, Given given, JsonForm form) throws UnencodableException {
+        Origin origin = form == JsonForm.AVRO ? Origin.AVRO : Origin.USER;
         if (root.getType() == Schema.Type.BYTES) {
             // Confluent's serializers leave out the length here.
-            return writer.bytes(root, given, Origin.USER);
+            return bytes(root, given, origin);
         }
         try {
-            writer.value(root, given, Origin.USER);
-            return writer.out.toBytes();
+            value(root, given, origin);
+            return out.toBytes();
         } catch (TooLargeException pastLimit) {
             throw new UnencodableException(pastLimit.getMessage());
         }
@@ -65,7 +83,7 @@ final class ValueWriter {
             case INT, LONG -> out.writeLong(logical.number(type, given));
             case FLOAT -> out.writeLittleEndian(given.floatBits(), Float.BYTES);
             case DOUBLE -> out.writeLittleEndian(given.doubleBits(), Double.BYTES);
-            case STRING -> out.writeWithLength(origin == Origin.USER ? logical.string(type, given) : given.utf8());
+            case STRING -> out.writeWithLength(origin != Origin.DEFAULT ? logical.string(type, given) : given.utf8());
             case BYTES -> out.writeWithLength(bytes(type, given, origin));
             case FIXED -> out.write(bytes(type, given, origin));
             case ENUM -> symbol(type, given);
@@ -84,11 +102,23 @@ final class ValueWriter {
     }
 
     private byte[] bytes(Schema type, Given given, Origin origin) throws UnencodableException {
-        byte[] bytes = origin == Origin.USER
-                ? logical.bytes(type, given)
-                : given.text("a string").getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = switch (origin) {
+            case USER -> plainBytes(type, given);
+            case AVRO -> logical.characters(type, given);
+            case DEFAULT -> given.text("a string").getBytes(StandardCharsets.ISO_8859_1);
+        };
         if (type.getType() == Schema.Type.FIXED && bytes.length != type.getFixedSize()) {
             throw given.refusal("must have " + type.getFixedSize() + " bytes, but has " + bytes.length);
+        }
+        return bytes;
+    }
+
+    private byte[] plainBytes(Schema type, Given given) throws UnencodableException {
+        byte[] bytes = logical.bytes(type, given);
+        if (given.json().isTextual() && bytes.length > 0) {
+            formDependent = Optional.of(given);
+            hasSignOfAvrosForm |= LogicalValues.logicalType(type).equals("decimal")
+                    && LEADING_ZERO.matcher(given.json().textValue()).lookingAt();
         }
         return bytes;
     }
@@ -102,7 +132,7 @@ final class ValueWriter {
 
     private void record(Schema type, Given given, Origin origin) throws UnencodableException {
         for (String name : given.names()) {
-            if (origin == Origin.USER && type.getField(name) == null) {
+            if (origin != Origin.DEFAULT && type.getField(name) == null) {
                 throw given.member(name)
                         .isNoFieldOf(type.getName(), type.getFields().stream().map(Schema.Field::name));
             }
@@ -153,6 +183,17 @@ final class ValueWriter {
             firstFitting(union, union.getTypes().stream().map(List::of).toList(), given, origin);
             return;
         }
+        // Avro's own JSON names the branch, as in {"string": "text"}.
+        String name = given.json().isObject() && given.json().size() == 1
+                ? given.json().fieldNames().next()
+                : "";
+        Optional<Schema> named = name.isEmpty() ? Optional.empty() : Unions.named(union, name);
+        if (origin == Origin.AVRO && !given.json().isNull()) {
+            Schema branch = named.orElseThrow(
+                    () -> given.mustBe("an object that names one of the types " + Unions.listed(union.getTypes())));
+            branch(union, branch, given.member(name), origin);
+            return;
+        }
         Optional<Schema> stated = statedBranch(union, given);
         if (stated.isPresent()) {
             branch(union, stated.get(), given, origin);
@@ -161,13 +202,13 @@ final class ValueWriter {
         int start = out.size();
         try {
             firstFitting(union, Unions.candidates(union, given.json()), given, origin);
+            if (named.isPresent()) {
+                formDependent = Optional.of(given);
+            }
         } catch (UnencodableException misfit) {
-            // Avro's own JSON names the branch, as in {"string": "text"}.
-            String name = given.json().isObject() && given.json().size() == 1
-                    ? given.json().fieldNames().next()
-                    : "";
             out.cutTo(start);
-            branch(union, Unions.named(union, name).orElseThrow(() -> misfit), given.member(name), origin);
+            branch(union, named.orElseThrow(() -> misfit), given.member(name), origin);
+            hasSignOfAvrosForm |= !Unions.hasSimilarBranches(union);
         }
     }
 

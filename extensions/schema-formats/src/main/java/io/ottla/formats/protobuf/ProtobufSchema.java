@@ -10,6 +10,7 @@ import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.BuiltIns;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Symbols;
+import io.ottla.formats.protobuf.payload.Count;
 import io.ottla.formats.protobuf.payload.Layouts;
 import io.ottla.formats.protobuf.payload.Messages;
 import io.ottla.formats.protobuf.payload.Payloads;
@@ -22,6 +23,7 @@ import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
@@ -29,6 +31,7 @@ import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +45,16 @@ final class ProtobufSchema implements ParsedSchema {
     private final FileDescriptor file;
     private final boolean hasWrittenEntries;
     private final String text;
-    private final Layouts layouts;
+    private final Payloads payloads;
 
     private ProtobufSchema(FileDescriptor file, boolean hasWrittenEntries) throws InvalidSchemaException {
         this.file = file;
         this.hasWrittenEntries = hasWrittenEntries;
         text = Printer.print(file, Style.PLAIN);
-        layouts = new Layouts(Symbols.reachableFrom(file));
+        payloads = new Payloads(
+                file,
+                new Layouts(Symbols.reachableFrom(file)),
+                hasWrittenEntries ? Count.ALL_MESSAGES : Count.WITHOUT_ENTRIES);
     }
 
     static ProtobufSchema of(Source source, Strictness strictness, Footprint footprint) throws InvalidSchemaException {
@@ -136,27 +142,34 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String toJson(ByteBuffer payload) throws UndecodableException {
-        return Payloads.toJson(file, layouts, payload);
+        return payloads.toJson(payload);
     }
 
     @Override
     public Optional<String> doubtAbout(ByteBuffer payload) {
-        return Payloads.doubtAbout(file, layouts, payload);
+        return payloads.doubtAbout(payload);
     }
 
     @Override
     public void check(ByteBuffer payload) throws UndecodableException {
-        Payloads.check(file, layouts, payload);
+        payloads.check(payload);
     }
 
     @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
-        return Encoding.checked(this, Messages.write(file, layouts, Optional.ofNullable(types.get(WHOLE)), json));
+        return write(json, types, JsonForm.UNSTATED).bytes();
+    }
+
+    @Override
+    public Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
+        Written written = Messages.write(
+                file, payloads.layouts(), payloads.served(), Optional.ofNullable(types.get(WHOLE)), json);
+        return new Written(Encoding.checked(this, written.bytes()), written.doubt());
     }
 
     @Override
     public Map<String, String> typesIn(ByteBuffer payload) throws UndecodableException {
-        String message = Payloads.messageOf(file, layouts, payload);
+        String message = payloads.messageOf(payload);
         return message.equals(file.getMessageTypes().getFirst().getFullName()) ? Map.of() : Map.of(WHOLE, message);
     }
 

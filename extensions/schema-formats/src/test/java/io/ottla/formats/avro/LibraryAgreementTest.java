@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.testkit.Seeded;
@@ -13,6 +14,7 @@ import io.ottla.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,33 @@ class LibraryAgreementTest {
             ByteBuffer payload = ByteBuffer.wrap(bytes.toByteArray());
 
             assertThat(schema.fromJson(schema.toJson(payload), schema.typesIn(payload)))
+                    .as(text)
+                    .isEqualTo(bytes.toByteArray());
+        });
+    }
+
+    @Test
+    @Seeded(1_000)
+    void theLibrarysJsonIsEncodedAsTheLibraryDoesIt(Seeds seeds) {
+        seeds.forEach(seed -> {
+            Random random = new Random(seed);
+            // The library prints nothing for a record without any value.
+            String text = Avros.json(Avros.record(
+                    "Outer", Avros.field("a", RandomSchema.of(random.nextLong(), seed)), Avros.field("b", "'int'")));
+            Schema type = library(text);
+            Object value = value(type, random, 0);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            ByteArrayOutputStream json = new ByteArrayOutputStream();
+            for (var encoder : List.of(
+                    EncoderFactory.get().directBinaryEncoder(bytes, null),
+                    EncoderFactory.get().jsonEncoder(type, json))) {
+                new GenericDatumWriter<>(type).write(value, encoder);
+                encoder.flush();
+            }
+
+            assertThat(Avros.parse(text)
+                            .write(json.toString(StandardCharsets.UTF_8), Map.of(), JsonForm.AVRO)
+                            .bytes())
                     .as(text)
                     .isEqualTo(bytes.toByteArray());
         });

@@ -3,10 +3,12 @@ package io.ottla.formats.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,7 +71,7 @@ class MapEntriesTest {
 
         assertThat(registry.parsed(1).doubtAbout(hex("0400020807")))
                 .hasValue(
-                        "It is shown as A.Deposit, but may be A.Withdrawal, since serializers differ in how they count the messages that follow a map.");
+                        "It is shown as A.Withdrawal, but may be A.Deposit, since serializers differ in how they count the messages that follow a map.");
         assertThat(registry.parsed(1).doubtAbout(hex("0400040807"))).isEmpty();
         assertThat(registry.parsed(1).doubtAbout(hex("00"))).isEmpty();
 
@@ -77,6 +79,31 @@ class MapEntriesTest {
                 .isEqualTo("id 2");
         assertThat(registry.parsed(2).doubtAbout(hex("0400000807"))).isEmpty();
         assertThat(registry.parsed(2).doubtAbout(hex("0400020807"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, p.A.B, 040000", "false, p.A.C, 040002", "true, p.A.B, 040002", "true, p.A.C, 040004"})
+    void anIndexCountsTheMessagesOfTheServedText(boolean hasEntry, String message, String indexes) throws Exception {
+        registry.register((hasEntry ? WITH_ENTRY : WITH_MAP) + MESSAGES);
+        ParsedSchema schema = registry.parsed(1);
+
+        assertThat(schema.fromJson("{}", Map.of(ParsedSchema.WHOLE, message)))
+                .asHexString()
+                .isEqualTo(indexes);
+        assertThat(schema.messageOf(hex(indexes))).hasValue(message);
+        assertThat(schema.write("{}", Map.of(ParsedSchema.WHOLE, message), JsonForm.PLAIN)
+                        .doubt()
+                        .orElseThrow())
+                .startsWith(message + " follows a map");
+        assertThat(schema.write("{}", Map.of(), JsonForm.PLAIN).doubt()).isEmpty();
+    }
+
+    @Test
+    void theCountWhoseMessageKnowsAllFieldsIsShown() throws Exception {
+        registry.register(WITH_MAP + MESSAGES.replace("c = 1", "c = 2"));
+
+        assertThat(registry.parsed(1).messageOf(hex("0400020807"))).hasValue("p.A.B");
+        assertThat(registry.parsed(1).messageOf(hex("040002120178"))).hasValue("p.A.C");
     }
 
     @Test
@@ -92,7 +119,7 @@ class MapEntriesTest {
 
         assertThatThrownBy(() -> registry.parsed(1).check(hex("0400020d00000000")))
                 .isInstanceOf(UndecodableException.class)
-                .hasMessageContaining("p.A.B.b");
+                .hasMessageContaining("p.A.C.c");
     }
 
     private static ByteBuffer hex(String digits) {

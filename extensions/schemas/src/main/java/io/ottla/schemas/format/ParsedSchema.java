@@ -69,6 +69,11 @@ public interface ParsedSchema {
         return fromJson(json, Map.of());
     }
 
+    /** Like {@link #fromJson}, which has the form {@link JsonForm#UNSTATED}. */
+    default Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
+        return new Written(fromJson(json, types), Optional.empty());
+    }
+
     /**
      * Names the types that the payload's JSON leaves open, each by the JSON Pointer of its value: a message other than
      * the first, and the branch of a union that has a similar one.

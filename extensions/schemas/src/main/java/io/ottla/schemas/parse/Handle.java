@@ -3,10 +3,12 @@ package io.ottla.schemas.parse;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.TooLargeException;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,11 @@ final class Handle implements ParsedSchema {
     @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
         return heap.inTurn(this, schema -> schema.fromJson(json, types));
+    }
+
+    @Override
+    public Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
+        return heap.inTurn(this, schema -> schema.write(json, types, form));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.ottla.schemas.payload;
 
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +30,14 @@ public record Encoder(Framed.Pointer pointer, ParsedSchema schema, Optional<Stri
 
     /** @param types as {@link ParsedSchema#typesIn} returns them. The encoder's own message counts first */
     public byte[] encode(String json, Map<String, String> types) throws UnencodableException {
+        return write(json, types, JsonForm.UNSTATED).bytes();
+    }
+
+    /** Like {@link #encode}, with the doubt about the result. */
+    public Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
         Map<String, String> chosen = new HashMap<>(types);
         message.ifPresent(name -> chosen.put(ParsedSchema.WHOLE, name));
-        return pointer.before(schema.fromJson(json, chosen));
+        Written payload = schema.write(json, chosen, form);
+        return new Written(pointer.before(payload.bytes()), payload.doubt());
     }
 }

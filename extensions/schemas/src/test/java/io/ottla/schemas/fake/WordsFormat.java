@@ -6,11 +6,13 @@ import io.ottla.schemas.format.Footprint;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.Outline;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import io.ottla.storage.json.CompactJson;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
@@ -138,6 +140,12 @@ public final class WordsFormat implements Format {
         @Override
         public void check(ByteBuffer payload) throws UndecodableException {
             toJson(payload);
+        }
+
+        @Override
+        public Written write(String json, Map<String, String> types, JsonForm form) throws UnencodableException {
+            return new Written(
+                    fromJson(json, types), json.contains(DOUBTFUL) ? Optional.of("It is " + form) : Optional.empty());
         }
 
         @Override

@@ -15,6 +15,8 @@ enum Addition {
         --encode               Reads JSON, and writes it in Avro, Protobuf or JSON Schema by the subjects TOPIC-value and
                                TOPIC-key. It takes values, or the lines of 'ottla consume --decode'.
         --input FORM           'values', or 'records' such as {"key":"a","value":{"id":17}}.
+        --json-form FORM       For Avro: 'plain' has Base64 and decimal numbers, and 'avro' is Avro's own JSON, as from
+                               avro-tools or kafka-avro-console-consumer.
         --dry-run              Checks the input, and sends nothing.
         --keep-partition       Sends each record to the partition that it names.
         --keep-timestamp       Gives each record the timestamp that it names.

@@ -8,6 +8,7 @@ import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.WireWriter;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public final class Messages {
     }
 
     /** @param name with or without the package; empty for the first message */
-    public static byte[] write(FileDescriptor file, Layouts layouts, Optional<String> name, String json)
+    public static Written write(FileDescriptor file, Layouts layouts, Count count, Optional<String> name, String json)
             throws UnencodableException {
         Descriptor type = withNested(file.getMessageTypes())
                 .filter(message -> name.isEmpty() || hasName(message, name.get()))
@@ -31,12 +32,18 @@ public final class Messages {
                         + name.map(wanted -> " " + Printing.quoted(wanted) + "; it has "
                                         + Given.listed(namesIn(file).stream()))
                                 .orElse("")));
-        List<Integer> indexes = indexesOf(type);
+        List<Integer> indexes = indexesOf(type, count);
         WireWriter out = new WireWriter();
         out.zigzag(indexes.size());
         indexes.forEach(out::zigzag);
         out.append(new MessageWriter(layouts).message(layouts.of(type), Given.parse(json)));
-        return out.bytes().toByteArray();
+        return new Written(
+                out.bytes().toByteArray(),
+                indexes.equals(indexesOf(type, count.other()))
+                        ? Optional.empty()
+                        : Optional.of(
+                                type.getFullName()
+                                        + " follows a map, and clients differ in how they count such a message. Its index follows the registry's text, as in Java's clients. Declare nested messages before the maps."));
     }
 
     private static boolean hasName(Descriptor message, String name) {
@@ -51,10 +58,15 @@ public final class Messages {
     }
 
     /** The file's first message needs none. */
-    private static List<Integer> indexesOf(Descriptor type) {
+    private static List<Integer> indexesOf(Descriptor type, Count count) {
         List<Integer> indexes = new ArrayList<>();
         for (Descriptor level = type; level != null; level = level.getContainingType()) {
-            indexes.addFirst(level.getIndex());
+            Descriptor parent = level.getContainingType();
+            List<Descriptor> siblings = parent == null ? level.getFile().getMessageTypes() : parent.getNestedTypes();
+            indexes.addFirst((int) siblings.stream()
+                    .limit(level.getIndex())
+                    .filter(earlier -> count == Count.ALL_MESSAGES || !Maps.isEntry(earlier))
+                    .count());
         }
         return indexes.equals(List.of(0)) ? List.of() : indexes;
     }

@@ -10,46 +10,55 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a key or value from its message indexes on. */
-public final class Payloads {
-    /** What an index counts. Clients take the messages of a descriptor, or those of a text, where maps have no entry. */
-    private enum Count {
-        ALL_MESSAGES,
-        WITHOUT_ENTRIES
+/**
+ * Reads a key or value from its message indexes on.
+ *
+ * @param served the count by the text that the registry serves. It decides for a record that fits both equally well
+ */
+public record Payloads(FileDescriptor file, Layouts layouts, Count served) {
+    private record Checked(Layout layout, Cell bytes) {
+        boolean knowsAllFields() throws UndecodableException {
+            return Decoded.of(layout, bytes).fields().keySet().stream().allMatch(number -> layout.slot(number) != null);
+        }
     }
 
-    private record Checked(Layout layout, Cell bytes) {}
-
-    private Payloads() {}
-
-    public static void check(FileDescriptor file, Layouts layouts, ByteBuffer payload) throws UndecodableException {
-        checkEither(file, layouts, payload);
+    public void check(ByteBuffer payload) throws UndecodableException {
+        checkEither(payload);
     }
 
-    public static String toJson(FileDescriptor file, Layouts layouts, ByteBuffer payload) throws UndecodableException {
-        Checked checked = checkEither(file, layouts, payload);
+    public String toJson(ByteBuffer payload) throws UndecodableException {
+        Checked checked = readings(payload).getFirst();
         return JsonWriter.write(Decoded.of(checked.layout, checked.bytes), layouts);
     }
 
     /** The full name of the message that {@link #toJson} shows. */
-    public static String messageOf(FileDescriptor file, Layouts layouts, ByteBuffer payload)
-            throws UndecodableException {
-        return checkEither(file, layouts, payload).layout.type().getFullName();
+    public String messageOf(ByteBuffer payload) throws UndecodableException {
+        return readings(payload).getFirst().layout.type().getFullName();
     }
 
     /** Names both messages if the record fits another one with each count. Nothing in it tells which one was written. */
-    public static Optional<String> doubtAbout(FileDescriptor file, Layouts layouts, ByteBuffer payload) {
+    public Optional<String> doubtAbout(ByteBuffer payload) {
+        return bothReadings(payload)
+                .map(both -> "It is shown as " + both.getFirst().layout.type().getFullName() + ", but may be "
+                        + both.getLast().layout.type().getFullName()
+                        + ", since serializers differ in how they count the messages that follow a map.");
+    }
+
+    private List<Checked> readings(ByteBuffer payload) throws UndecodableException {
+        Optional<List<Checked>> both = bothReadings(payload);
+        return both.isPresent() ? both.get() : List.of(checkEither(payload));
+    }
+
+    /** Returns the likelier message first. Empty unless the record fits two. */
+    private Optional<List<Checked>> bothReadings(ByteBuffer payload) {
         try {
-            Descriptor shown = messageType(file, cursorOf(payload), Count.ALL_MESSAGES);
-            Descriptor other = messageType(file, cursorOf(payload), Count.WITHOUT_ENTRIES);
-            if (shown == other) {
+            if (messageType(file, cursorOf(payload), served) == messageType(file, cursorOf(payload), served.other())) {
                 return Optional.empty();
             }
-            for (Count count : Count.values()) {
-                checkWith(count, file, layouts, payload);
-            }
-            return Optional.of("It is shown as " + shown.getFullName() + ", but may be " + other.getFullName()
-                    + ", since serializers differ in how they count the messages that follow a map.");
+            Checked usual = checkWith(served, payload);
+            Checked other = checkWith(served.other(), payload);
+            return Optional.of(
+                    !usual.knowsAllFields() && other.knowsAllFields() ? List.of(other, usual) : List.of(usual, other));
         } catch (UndecodableException fitsAtMostOne) {
             return Optional.empty();
         }
@@ -59,21 +68,19 @@ public final class Payloads {
         return new Cursor(payload, payload.position(), payload.limit());
     }
 
-    private static Checked checkEither(FileDescriptor file, Layouts layouts, ByteBuffer payload)
-            throws UndecodableException {
+    private Checked checkEither(ByteBuffer payload) throws UndecodableException {
         try {
-            return checkWith(Count.ALL_MESSAGES, file, layouts, payload);
+            return checkWith(served, payload);
         } catch (UndecodableException fault) {
             try {
-                return checkWith(Count.WITHOUT_ENTRIES, file, layouts, payload);
+                return checkWith(served.other(), payload);
             } catch (UndecodableException second) {
                 throw fault;
             }
         }
     }
 
-    private static Checked checkWith(Count count, FileDescriptor file, Layouts layouts, ByteBuffer payload)
-            throws UndecodableException {
+    private Checked checkWith(Count count, ByteBuffer payload) throws UndecodableException {
         Cursor in = cursorOf(payload);
         Checked checked = new Checked(layouts.of(messageType(file, in, count)), in.rest());
         Checker.ofRecord(in).check(checked.layout, 1);

@@ -27,6 +27,7 @@ public final class EncodingProducer {
                 Set.of(
                         "--schema-registry",
                         "--input",
+                        "--json-form",
                         "--line-reader",
                         "--key-subject",
                         "--key-version",

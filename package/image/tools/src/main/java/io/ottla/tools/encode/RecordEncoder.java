@@ -1,6 +1,8 @@
 package io.ottla.tools.encode;
 
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
@@ -12,7 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,10 +33,14 @@ final class RecordEncoder {
     private final Consumer<String> warnings;
     private final Map<Part, SchemaChoice> choices = new EnumMap<>(Part.class);
     private final Set<Part> warned = EnumSet.noneOf(Part.class);
+    private final Set<String> toldDoubts = new HashSet<>();
+    private final Optional<JsonForm> form;
 
     RecordEncoder(String topic, Options options, RegistryClient registry, Parser parser, Consumer<String> warnings) {
         this.topic = topic;
         this.warnings = warnings;
+        form = options.value("--json-form", "plain|avro", "'plain' or 'avro'")
+                .map(name -> JsonForm.valueOf(name.toUpperCase(Locale.ROOT)));
         keepsPartition = options.has("--keep-partition");
         keepsTimestamp = options.has("--keep-timestamp");
         RemoteSchemas schemas = new RemoteSchemas(registry, parser);
@@ -80,9 +89,16 @@ final class RecordEncoder {
         };
     }
 
-    private static byte[] encoded(Part part, Draft.Text text, SchemaChoice.Chosen chosen) {
+    private byte[] encoded(Part part, Draft.Text text, SchemaChoice.Chosen chosen) {
+        // A record that names its schema comes from 'consume --decode'.
+        JsonForm usual = text.named().isPresent() ? JsonForm.PLAIN : JsonForm.UNSTATED;
         try {
-            return chosen.encoder().encode(text.json(), text.types());
+            Written written = chosen.encoder().write(text.json(), text.types(), form.orElse(usual));
+            written.doubt()
+                    .map(doubt -> "a " + part.field() + " may be misread. " + doubt)
+                    .filter(toldDoubts::add)
+                    .ifPresent(warnings);
+            return written.bytes();
         } catch (UnencodableException misfit) {
             throw new FailedException("the " + part.field() + " does not fit " + chosen.title() + ": "
                     + misfit.getMessage() + InputForm.adviceFor(text));

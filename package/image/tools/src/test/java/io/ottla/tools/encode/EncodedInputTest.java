@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.TestRegistry;
+import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.registry.FakeRegistry;
 import java.io.ByteArrayInputStream;
@@ -75,6 +76,19 @@ class EncodedInputTest {
 
         assertThat(send("orders", lines)).containsExactly("a null", "null text", "null text");
         assertThat(warnings).singleElement().asString().contains("orders-value");
+    }
+
+    @Test
+    void theFormReachesTheSchemaAndEachDoubtIsToldOnce() {
+        String value = "{'fields':['id','" + WordsFormat.DOUBTFUL + "']}";
+
+        send("orders", value + "\n" + value);
+        send("orders", value, "--json-form=avro");
+        send("orders", PRINTED.formatted("'value':" + value + ",'valueSchemaId':1", ""));
+
+        assertThat(warnings)
+                .map(line -> line.replace("a value may be misread. It is ", ""))
+                .containsExactly("UNSTATED", "AVRO", "PLAIN");
     }
 
     @Test
