@@ -49,6 +49,7 @@ nav:
       - Mirrors: mirrors.md
       - Upgrade: upgrade.md
   - Run a cluster:
+      - Set up a secured cluster: secured-cluster.md
       - Set up and resize: cluster.md
       - Declared topics and users: provisioning.md
       - Backups: backups.md

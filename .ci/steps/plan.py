@@ -80,6 +80,7 @@ GROUPS = [
     Group("cluster-outages", "compat.cluster.*Once compat.cluster.Cut* compat.mix.*"),
     Group("cluster", "compat.cluster.*"),
     Group("mirrors", "compat.mirror.*"),
+    Group("secured-cluster", "accidents.SecuredCluster"),
     Group("other-accidents", "compat.accidents.* bench.soak.*"),
     Group("volume", "bench.volume.*"),
     Group("transactions", "compat.transactions.*"),

@@ -4,6 +4,7 @@ import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.cli.report.LocalParts;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** The main class of each {@link Command}. A broker starts by {@link Main}, which loads none of them. */
 public final class Commands {
@@ -25,6 +26,7 @@ public final class Commands {
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
             case "groups" -> new GroupsProgram(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);
+            case "init" -> new InitProgram(profiles(), Instant.now(), out, err).run(args);
             case "mirror" -> new MirrorProgram(out, err).run(args);
             case "move-check" -> new MoveCheckProgram(out, err).run(args);
             case "profile" -> new ProfileProgram(profiles(), System.getenv(), out, err).run(args);

@@ -123,7 +123,7 @@ final class ProfileProgram extends Command {
     }
 
     /** The file is not parsed here. It may be for Kafka's tools only, which know more kinds of logins. */
-    private static String storedPath(Path given) {
+    static String storedPath(Path given) {
         Path path = given.toAbsolutePath();
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new SettingsException("cannot read the file " + path + "; check its name and folder");

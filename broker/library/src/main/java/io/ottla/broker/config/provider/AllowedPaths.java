@@ -84,7 +84,8 @@ record AllowedPaths(List<Path> roots) {
 
     private static NoValueException unreadable(String path, IOException e) {
         if (e instanceof NoSuchFileException) {
-            return new NoValueException("finds no " + path);
+            String advice = " in " + Path.of("").toAbsolutePath() + "; run the command in the folder that has it";
+            return new NoValueException("finds no " + path + (Path.of(path).isAbsolute() ? "" : advice));
         }
         return new NoValueException(
                 e instanceof AccessDeniedException

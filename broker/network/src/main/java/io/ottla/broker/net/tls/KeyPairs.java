@@ -10,7 +10,7 @@ import java.security.interfaces.RSAKey;
 import java.util.Map;
 
 /** Tells if a private key belongs to a public one. */
-final class KeyPairs {
+public final class KeyPairs {
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "EdDSA", "EdDSA", "DSA", "SHA256withDSA");
 
@@ -18,7 +18,7 @@ final class KeyPairs {
 
     private KeyPairs() {}
 
-    static boolean belongTogether(PrivateKey own, PublicKey told) throws GeneralSecurityException {
+    public static boolean belongTogether(PrivateKey own, PublicKey told) throws GeneralSecurityException {
         if (own instanceof RSAKey key) {
             return told instanceof RSAKey other && key.getModulus().equals(other.getModulus());
         }

@@ -24,7 +24,7 @@ import java.util.List;
  */
 final class KeyStores {
     /** No store is as large as this. A larger file is something else, and is not read into memory. */
-    private static final int FILE_BYTES_MAX = 16 << 20;
+    static final int FILE_BYTES_MAX = 16 << 20;
 
     private static final String KEY_ALIAS = "key";
 
@@ -213,7 +213,7 @@ final class KeyStores {
     }
 
     /** PEM is ASCII. If Windows has saved it in UTF-16, the file begins with the bytes FE and FF in either order. */
-    private static String text(byte[] content) {
+    static String text(byte[] content) {
         boolean isWide = content.length > 1 && (content[0] & 0xFF) + (content[1] & 0xFF) == 0xFE + 0xFF;
         return new String(content, isWide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
     }

@@ -104,7 +104,7 @@ final class Pem {
         }
     }
 
-    private static PrivateKey pkcs8(byte[] encoded) throws GeneralSecurityException {
+    static PrivateKey pkcs8(byte[] encoded) throws GeneralSecurityException {
         DerElement kind = DerElement.of(encoded).part(1);
         if (kind.part(0).is(EC) && kind.part(1).isSequence()) {
             throw new KeyFormException(

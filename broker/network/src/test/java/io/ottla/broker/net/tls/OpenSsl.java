@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** For tests: makes keys and certificates in a folder, as operators do. */
-record OpenSsl(Path folder) {
+public record OpenSsl(Path folder) {
     static final String BOTH_ROLES = "extendedKeyUsage=serverAuth,clientAuth";
     static final String NEW_KEY = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256";
 
     /** Runs a line of the shell in the folder. */
-    void run(String command) throws IOException, InterruptedException {
+    public void run(String command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

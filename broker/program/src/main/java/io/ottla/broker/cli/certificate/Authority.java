@@ -8,9 +8,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
+import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.Arrays;
@@ -18,8 +20,7 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * An authority that signs the certificates of one run of {@code ottla certificates}. Its private key is never written
- * to a file, so nobody can add certificates later.
+ * An authority that signs certificates.
  *
  * <p>The extensions of a certificate are known by these numbers (RFC 5280):
  *
@@ -52,19 +53,35 @@ final class Authority {
     private final KeyPair keys;
     private final byte[] certificate;
 
-    /** All certificates are valid from {@code from} to {@code to}. */
-    Authority(Instant from, Instant to, SecureRandom random) throws GeneralSecurityException {
+    /** Continues the work of a stored authority. Its new certificates are valid from {@code from} to {@code to}. */
+    Authority(PrivateKey key, X509Certificate own, Instant from, Instant to, SecureRandom random)
+            throws GeneralSecurityException {
+        this.from = from;
+        this.to = to;
+        this.random = random;
+        this.name = own.getSubjectX500Principal();
+        this.keys = new KeyPair(own.getPublicKey(), key);
+        this.certificate = own.getEncoded();
+    }
+
+    /** Makes a new authority. All certificates, and its own, are valid from {@code from} to {@code to}. */
+    Authority(String title, Instant from, Instant to, SecureRandom random) throws GeneralSecurityException {
         this.from = from;
         this.to = to;
         this.random = random;
         // A name of its own lets clients tell this authority from those of other runs.
-        this.name = new X500Principal("CN=Ottla trial authority " + new BigInteger(Integer.SIZE, random).toString(16));
+        this.name = new X500Principal("CN=" + title + " " + new BigInteger(Integer.SIZE, random).toString(16));
         this.keys = newKeys();
         this.certificate = sign(
                 name,
                 keys.getPublic(),
                 extension("2.5.29.19", true, Der.sequence(Der.yes())),
                 extension("2.5.29.15", true, MAY_SIGN_CERTIFICATES));
+    }
+
+    /** The authority's private key with its certificate. */
+    Identity identity() {
+        return new Identity(keys.getPrivate(), certificate());
     }
 
     /** The authority's own certificate. Brokers and clients need it to check other certificates. */

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /**
  * A folder with certificates for trying out TLS, and with the settings of a broker and its clients. Only the owner may
- * read the files.
+ * read the files. The authority's key is not kept, so nobody can add certificates later.
  */
 public final class CertificateFolder {
     private static final String AUTHORITY = "ca.pem";
@@ -28,7 +28,7 @@ public final class CertificateFolder {
     private static final char LAST_ASCII = 126;
 
     /** The validity of a certificate begins this long before now, for machines whose clocks are slow. */
-    private static final Duration EARLIER = Duration.ofHours(1);
+    static final Duration EARLIER = Duration.ofHours(1);
 
     private final Path folder;
 
@@ -82,7 +82,8 @@ public final class CertificateFolder {
     private Map<String, String> texts(List<String> hosts, List<String> clients, Duration valid)
             throws GeneralSecurityException {
         Instant now = Instant.now();
-        Authority authority = new Authority(now.minus(EARLIER), now.plus(valid), new SecureRandom());
+        Authority authority =
+                new Authority("Ottla trial authority", now.minus(EARLIER), now.plus(valid), new SecureRandom());
         Map<String, String> texts = new LinkedHashMap<>();
         texts.put(BROKER + ".pem", authority.issue(BROKER, hosts).pem());
         texts.put(BROKER + ".properties", brokerSettings() + "log.dirs=data\n");
@@ -114,7 +115,7 @@ public final class CertificateFolder {
     }
 
     /** Escapes a path for a properties file. Programs read such files as Latin-1 or UTF-8, so the result is ASCII. */
-    private static String escaped(Path path) {
+    public static String escaped(Path path) {
         StringBuilder text = new StringBuilder();
         for (char each : path.toString().toCharArray()) {
             if (each == '\\') {

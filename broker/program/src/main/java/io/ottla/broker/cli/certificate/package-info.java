@@ -7,6 +7,8 @@
  *       └──────────────────────────────────────► ca.pem
  * </pre>
  *
+ * <p>{@code ottla init} gets a {@code HostCertificate} for each node from a {@code CertificateSource}.
+ *
  * <p>A running broker uses nothing of this package but {@link io.ottla.broker.net.tls.Der}.
  */
 package io.ottla.broker.cli.certificate;

@@ -334,6 +334,6 @@ record SignRules(int brokerId, Sign sign) {
                 ? of(Kind.CERTIFICATE_EXPIRES, subject + " expires in " + Words.span(sign.amount()))
                 : of(Kind.CERTIFICATE_EXPIRED, subject + " has expired");
         return finding.because("It was not renewed. Clients and other nodes refuse an expired certificate.")
-                .remedy("Replace its files. Ottla uses the new ones within seconds.");
+                .remedy("Replace its files, as by 'ottla init --renew'. Ottla uses the new ones within seconds.");
     }
 }

@@ -1,0 +1,228 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.certificate.CertificateSource;
+import io.ottla.broker.cli.certificate.ClusterAuthority;
+import io.ottla.broker.cli.certificate.CoveredHosts;
+import io.ottla.broker.cli.certificate.GivenCertificates;
+import io.ottla.broker.cli.init.Roster;
+import io.ottla.broker.cli.init.Setup;
+import io.ottla.broker.cli.init.Setup.Member;
+import io.ottla.broker.cli.profile.Profile;
+import io.ottla.broker.cli.profile.ProfileStore;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.text.FileText;
+import io.ottla.controller.configdef.Secret;
+import io.ottla.controller.decide.Ids;
+import io.ottla.storage.disk.RefusalReason;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla init}: writes the files of a secured cluster, adds hosts, and renews certificates. */
+final class InitProgram extends Command {
+    private static final String HOSTS = "--hosts";
+    private static final String OUT = "--out";
+    private static final String ADD = "--add";
+    private static final String RENEW = "--renew";
+    private static final String CERTIFICATES = "--certificates";
+    private static final String PASSWORD_FILE = "--password-file";
+    private static final String DAYS = "--days";
+    private static final String PORT = "--port";
+    private static final String NAME = "--name";
+
+    /** Each option, followed by those that make no sense with it. */
+    private static final List<List<String>> EXCLUSIONS =
+            List.of(List.of(ADD, HOSTS, RENEW, PORT, NAME), List.of(RENEW, PORT, NAME), List.of(CERTIFICATES, DAYS));
+
+    private static final int DAYS_DEFAULT = 365;
+    private static final int DAYS_MAX = 3_650;
+    private static final int PORT_DEFAULT = 9092;
+
+    private final ProfileStore profiles;
+    private final Instant now;
+
+    InitProgram(ProfileStore profiles, Instant now, PrintStream out, PrintStream err) {
+        super(out, err);
+        this.profiles = profiles;
+        this.now = now;
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec init = CommandSpec.create();
+        init.usageMessage()
+                .abbreviateSynopsis(true)
+                .description("Writes a folder for each host of a cluster with TLS, logins and ACLs, a profile for its"
+                        + " administrator, and a first file for 'ottla apply'. It contacts no host.")
+                .footer(
+                        "%nExamples:",
+                        "  ottla init --hosts one,two,three --out prod",
+                        "  ottla init --add four --out prod",
+                        "  ottla init --renew --out prod");
+        Stream.of(
+                        hostsOption(HOSTS, "The names or addresses by which clients and nodes reach the hosts."),
+                        CommandLineModel.option(OUT, "DIR", "The folder of the cluster's files.")
+                                .type(Path.class)
+                                .required(true),
+                        hostsOption(ADD, "Writes the folders of further brokers."),
+                        OptionSpec.builder(RENEW)
+                                .description("Renews the certificates of all hosts, or of those in --hosts."),
+                        CommandLineModel.option(
+                                        CERTIFICATES,
+                                        "FILE",
+                                        "Files or folders with your own keys and certificates, up to the root.")
+                                .type(List.class)
+                                .auxiliaryTypes(Path.class)
+                                .arity("1..*"),
+                        CommandLineModel.option(PASSWORD_FILE, "FILE", "Has the password of those keys.")
+                                .type(Path.class),
+                        CommandLineModel.option(DAYS, "N", "The days for which certificates are valid; 365 by default.")
+                                .type(Integer.class),
+                        CommandLineModel.option(
+                                        PORT, "PORT", "The port for clients; 9092 by default. Nodes use the next two.")
+                                .type(Integer.class),
+                        CommandLineModel.option(NAME, "NAME", "The name of the profile; that of the folder by default.")
+                                .type(String.class))
+                .forEach(option -> init.addOption(option.build()));
+        return init.addOption(output.jsonOption());
+    }
+
+    private static OptionSpec.Builder hostsOption(String name, String description) {
+        return CommandLineModel.option(name, "HOST", description)
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .splitRegex(",");
+    }
+
+    @Override
+    int execute(ParseResult parsed) {
+        checkOptions(parsed);
+        Path folder = CommandLineModel.value(parsed, OUT, Path.class).orElseThrow();
+        Setup setup = new Setup(folder, now, this::complain);
+        boolean isNew = !parsed.hasMatchedOption(ADD) && !parsed.hasMatchedOption(RENEW);
+        if (isNew == setup.exists()) {
+            return fail(
+                    ExitCode.FAILED,
+                    folder
+                            + (isNew
+                                    ? " has a cluster already; change it by --add or --renew, or give another folder"
+                                    : " is no folder of 'ottla init'; give the --out of the first run"));
+        }
+        try {
+            CertificateSource source = source(parsed, setup);
+            InitReport report = new InitReport(folder, output);
+            if (isNew) {
+                create(parsed, setup, source, report);
+            } else if (parsed.hasMatchedOption(ADD)) {
+                report.added(setup.add(hosts(parsed, ADD), source));
+            } else {
+                report.renewed(setup.renew(parsed.hasMatchedOption(HOSTS) ? hosts(parsed, HOSTS) : List.of(), source));
+            }
+            return ExitCode.OK;
+        } catch (GeneralSecurityException e) {
+            return fail(ExitCode.FAILED, e.getMessage());
+        } catch (AccessDeniedException e) {
+            return fail(ExitCode.FAILED, "no permission for " + e.getFile());
+        } catch (IOException e) {
+            return fail(ExitCode.FAILED, RefusalReason.of(e));
+        }
+    }
+
+    private static void checkOptions(ParseResult parsed) {
+        for (List<String> row : EXCLUSIONS) {
+            List<String> given = row.stream().filter(parsed::hasMatchedOption).toList();
+            if (given.size() > 1 && given.contains(row.getFirst())) {
+                throw new SettingsException(given.get(0) + " and " + given.get(1) + " exclude each other");
+            }
+        }
+        if (parsed.hasMatchedOption(PASSWORD_FILE) && !parsed.hasMatchedOption(CERTIFICATES)) {
+            throw new SettingsException(PASSWORD_FILE + " is only for " + CERTIFICATES);
+        }
+    }
+
+    private static List<String> hosts(ParseResult parsed, String option) {
+        List<String> given = parsed.matchedOptionValue(option, List.of());
+        if (given.isEmpty()) {
+            throw new SettingsException("name the hosts, as in " + option + " one,two,three");
+        }
+        return given.stream().map(String::strip).map(CoveredHosts::normalised).toList();
+    }
+
+    private CertificateSource source(ParseResult parsed, Setup setup) throws IOException, GeneralSecurityException {
+        if (parsed.hasMatchedOption(CERTIFICATES)) {
+            Optional<Path> file = CommandLineModel.value(parsed, PASSWORD_FILE, Path.class);
+            String text = file.isPresent() ? FileText.readVerbatim(file.get()) : "";
+            Secret password = new Secret(
+                    text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse(""));
+            return GivenCertificates.read(parsed.matchedOptionValue(CERTIFICATES, List.of()), password, now);
+        }
+        int days = parsed.matchedOptionValue(DAYS, DAYS_DEFAULT);
+        if (days < 1 || days > DAYS_MAX) {
+            throw new SettingsException(DAYS + " " + days + " is not a number from 1 to " + DAYS_MAX);
+        }
+        if (!setup.exists()) {
+            return ClusterAuthority.create(now, Duration.ofDays(days));
+        }
+        if (Files.notExists(setup.authority())) {
+            throw new IOException("there is no authority in " + setup.authority() + "; give " + CERTIFICATES);
+        }
+        return ClusterAuthority.read(setup.authority(), now, Duration.ofDays(days));
+    }
+
+    private void create(ParseResult parsed, Setup setup, CertificateSource source, InitReport report)
+            throws IOException, GeneralSecurityException {
+        List<String> hosts = hosts(parsed, HOSTS);
+        Roster roster = new Roster(
+                Ids.random(new SecureRandom()).toString(),
+                hosts,
+                hosts.size(),
+                parsed.matchedOptionValue(PORT, PORT_DEFAULT));
+        Path settings = setup.adminSettings();
+        String name = parsed.matchedOptionValue(
+                NAME, String.valueOf(settings.getParent().getFileName()));
+        Profile profile = new Profile(name, roster.bootstrapServers(), Optional.of(settings.toString()));
+        if (!Profile.isName(name)) {
+            throw new SettingsException(
+                    "the profile cannot be '" + name + "': " + Profile.NAME_RULE + "; give " + NAME);
+        }
+        checkNameIsFree(profile);
+        List<Member> members = setup.create(roster, source);
+        if (!roster.survivesAFailure()) {
+            complain("a cluster needs three hosts to survive the failure of one");
+        }
+        report.created(members, profile, store(profile, settings));
+    }
+
+    private void checkNameIsFree(Profile profile) throws IOException {
+        if (Files.exists(profiles.path())
+                && profiles.read().profiles().stream()
+                        .anyMatch(each -> each.name().equals(profile.name()) && !each.equals(profile))) {
+            throw new SettingsException("the profile " + profile.name() + " exists already; give another " + NAME
+                    + ", or run 'ottla profile remove " + profile.name() + "'");
+        }
+    }
+
+    /** Returns false if the profile cannot be stored, as in a container. The cluster's files are of use without it. */
+    private boolean store(Profile profile, Path settings) {
+        try {
+            ProfileProgram.storedPath(settings);
+            profiles.change(old -> old.with(profile));
+            return true;
+        } catch (IOException | SettingsException e) {
+            complain("added no profile: " + e.getMessage());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.init.Roster;
+import io.ottla.broker.cli.init.Setup.Member;
+import io.ottla.broker.cli.profile.Profile;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.text.ShellWord;
+import io.ottla.storage.json.JsonObject;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/**
+ * Tells what {@code ottla init} has written, and the next steps.
+ *
+ * @param folder the path that the user gave
+ */
+record InitReport(Path folder, Output output) {
+    private static final List<String> START =
+            List.of("Copy each host's folder to that host, and run in it:", "  ottla start --config server.properties");
+
+    void created(List<Member> members, Profile profile, boolean isStored) {
+        String cluster = isStored
+                ? "--profile " + profile.name()
+                : "--bootstrap-server " + ShellWord.of(profile.bootstrapServer()) + " --command-config "
+                        + path("admin.properties");
+        list("Wrote a cluster with TLS, logins and ACLs:", members);
+        output.text(START);
+        output.text(List.of(
+                "Then check the cluster from here, and create a first topic and user:",
+                "  ottla status " + cluster,
+                "  ottla apply " + cluster + " -f " + path("resources.yaml") + " --secrets " + path("secrets"),
+                "",
+                "The console is at https://" + new Endpoint(members.getFirst().host(), Roster.CONSOLE_PORT)
+                        + ". The passwords are in " + path("secrets/logins") + ".",
+                "Keep " + path("")
+                        + " secret, and back it up: --add and --renew need it. See docs/secured-cluster.md."));
+        output.json(() -> toJson(members).put("profile", isStored ? profile.name() : null));
+    }
+
+    void added(List<Member> members) {
+        list("Wrote further brokers:", members);
+        output.text(START);
+        output.text(List.of("Then 'ottla balance' moves replicas there."));
+        output.json(() -> toJson(members));
+    }
+
+    void renewed(List<Member> members) {
+        list("Renewed node.pem, and kept the former files in " + path("secrets/former") + ":", members);
+        output.text(List.of("Copy only node.pem to each host. A running node uses it within seconds."));
+        output.json(() -> toJson(members));
+    }
+
+    private void list(String heading, List<Member> members) {
+        output.text(List.of(heading));
+        output.text(members.stream()
+                .map(each -> "  node " + each.nodeId() + " in " + path(each.host()) + ", certified until "
+                        + LocalDate.ofInstant(each.certificate().validUntil(), ZoneOffset.UTC) + " by "
+                        + each.certificate().origin())
+                .toList());
+        output.text(List.of(""));
+    }
+
+    private String path(String name) {
+        return ShellWord.of(folder.resolve(name).toString());
+    }
+
+    private JsonObject toJson(List<Member> members) {
+        return new JsonObject()
+                .put(
+                        "nodes",
+                        members,
+                        each -> new JsonObject()
+                                .put("id", each.nodeId())
+                                .put("host", each.host())
+                                .put("folder", folder.resolve(each.host()).toString())
+                                .put(
+                                        "validUntilMs",
+                                        each.certificate().validUntil().toEpochMilli()));
+    }
+}

@@ -1,0 +1,122 @@
+package io.ottla.broker.cli.init;
+
+import io.ottla.broker.cli.certificate.CoveredHosts;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.text.FileText;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The nodes of a cluster.
+ *
+ * @param hosts in the order of their node ids, from 1. A host that has left stays here, so that no id is used twice
+ * @param founders how many of them the cluster began with
+ * @param port the port for clients. Controllers use the next one, and brokers the one after it
+ */
+public record Roster(String clusterId, List<String> hosts, int founders, int port) {
+    static final String FILE = "init.properties";
+    public static final int CONSOLE_PORT = 9405;
+
+    private static final int COPIES = 3;
+    private static final int PORT_MAX = 65_533;
+
+    /** @throws SettingsException when a host or the port is wrong */
+    public Roster {
+        hosts = List.copyOf(hosts);
+        for (String host : hosts) {
+            if (!CoveredHosts.isHost(host)) {
+                throw new SettingsException("'" + host
+                        + "' is not a host name or address; a name has letters, digits, '-' and '.', and no port");
+            }
+            if (hosts.indexOf(host) != hosts.lastIndexOf(host)) {
+                throw new SettingsException(host + " is node " + (hosts.indexOf(host) + 1) + " already");
+            }
+        }
+        if (port < 1 || port > PORT_MAX || (port <= CONSOLE_PORT && CONSOLE_PORT <= port + 2)) {
+            throw new SettingsException(
+                    "the port " + port + " and the next two must be ports other than the console's, " + CONSOLE_PORT);
+        }
+    }
+
+    static Roster read(Path folder) throws IOException {
+        Path file = folder.resolve(FILE);
+        try {
+            Properties keys = new Properties();
+            keys.load(new StringReader(FileText.read(file)));
+            UnaryOperator<String> value = key -> keys.getProperty(key, "").strip();
+            List<String> hosts = List.of(value.apply("hosts").split("\\s*,\\s*"));
+            int founders = Integer.parseInt(value.apply("founders"));
+            Objects.checkIndex(founders - 1, hosts.size());
+            return new Roster(
+                    Uuid.parse(value.apply("cluster.id")).toString(),
+                    hosts,
+                    founders,
+                    Integer.parseInt(value.apply("port")));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | SettingsException e) {
+            throw new IOException(file + " is damaged; restore it", e);
+        }
+    }
+
+    String text() {
+        return """
+            # 'ottla init' keeps this file for --add and --renew. A host's place in the list is its node id.
+            cluster.id=%s
+            hosts=%s
+            founders=%s
+            port=%s
+            """.formatted(clusterId, String.join(",", hosts), founders, port);
+    }
+
+    Roster with(List<String> added) {
+        return new Roster(
+                clusterId, Stream.concat(hosts.stream(), added.stream()).toList(), founders, port);
+    }
+
+    int nodeId(String host) {
+        if (!hosts.contains(host)) {
+            throw new SettingsException(host + " is none of the hosts " + String.join(", ", hosts));
+        }
+        return hosts.indexOf(host) + 1;
+    }
+
+    /** Two controllers would stop at the failure of either. */
+    List<String> controllers() {
+        return hosts.subList(0, survivesAFailure() ? COPIES : 1);
+    }
+
+    public boolean survivesAFailure() {
+        return founders >= COPIES;
+    }
+
+    int replicas() {
+        return Math.min(founders, COPIES);
+    }
+
+    Endpoint forClients(String host) {
+        return new Endpoint(host, port);
+    }
+
+    Endpoint forControllers(String host) {
+        return new Endpoint(host, port + 1);
+    }
+
+    Endpoint forBrokers(String host) {
+        return new Endpoint(host, port + 2);
+    }
+
+    public String bootstrapServers() {
+        return hosts.stream()
+                .limit(COPIES)
+                .map(host -> forClients(host).toString())
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,136 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.broker.cli.profile.Profile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The files of {@code ottla init}. The hosts are loopback addresses wherever a check looks them up. */
+@Tag("full")
+class InitProgramTest {
+    private static final String THREE = "--hosts 127.0.0.1,127.0.0.2,127.0.0.3";
+
+    private InitSite site;
+
+    @BeforeEach
+    void enter(@TempDir Path folder) {
+        site = new InitSite(folder);
+    }
+
+    @Test
+    void secretsAreRandomAndStayWithTheirOwner(@TempDir Path elsewhere) throws Exception {
+        CommandRun run = site.succeed("--hosts one,two,three");
+        InitSite other = new InitSite(elsewhere);
+        other.succeed("--hosts one,two,three");
+        Map<String, String> files = site.files();
+        List<String> ofAdmin = List.of(
+                files.get("secrets/authority.pem").lines().toList().get(2),
+                files.get("secrets/logins/ottla-admin").strip(),
+                files.get("secrets/logins/app").strip());
+        String ofNodes = files.get("one/login.properties").split("\"", -1)[3];
+
+        assertThat(run + files.get("one/server.properties") + files.get("resources.yaml") + other.files())
+                .doesNotContain(ofAdmin)
+                .doesNotContain(ofNodes);
+        files.keySet().removeIf(name -> !name.matches("(one|two|three)/.*"));
+        assertThat(files.toString()).contains(ofNodes).doesNotContain(ofAdmin);
+        try (Stream<Path> all = Files.walk(site.path(""))) {
+            for (Path each : all.toList()) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                        .as("%s", each)
+                        .endsWith("------");
+            }
+        }
+    }
+
+    @Test
+    void anAddedHostIsABrokerOfTheSameCluster() throws Exception {
+        site.succeed(THREE);
+        Map<String, String> before = site.files();
+        String clusterId = before.remove("init.properties").lines().toList().get(1);
+
+        assertThat(site.run("--add 127.0.0.4 --json").json().toString()).contains("id=4");
+
+        assertThat(site.files()).containsAllEntriesOf(before);
+        assertThat(site.files().get("127.0.0.4/data/meta.properties")).contains(clusterId, "node.id=4");
+        site.checkNode("127.0.0.4");
+    }
+
+    @Test
+    void aRenewalChangesOnlyTheChosenCertificateAndKeepsTheFormerOne() throws Exception {
+        site.runAt(Instant.now().minus(Duration.ofDays(400)), THREE);
+        assertThatThrownBy(() -> site.checkNode("127.0.0.2")).hasMessageContaining("valid only");
+        Map<String, String> before = site.files();
+        String former = before.remove("127.0.0.2/node.pem");
+
+        site.succeed("--renew --hosts 127.0.0.2");
+
+        assertThat(site.files()).containsAllEntriesOf(before).containsValue(former);
+        site.checkNode("127.0.0.2");
+    }
+
+    @Test
+    void aSingleHostWorksWithAWarning() throws Exception {
+        assertThat(site.succeed("--hosts LocalHost --port 19092").err()).contains("three hosts");
+        site.checkNode("localhost");
+    }
+
+    @Test
+    void nothingIsOverwritten() throws Exception {
+        Profile other = new Profile("prod", "elsewhere:9092", Optional.empty());
+        site.profiles().change(old -> old.with(other));
+        assertThat(site.refusal(THREE)).contains("the profile prod exists");
+        site.succeed(THREE + " --name new");
+        assertThat(site.profiles().read().profiles()).hasSize(2).contains(other);
+
+        assertThat(site.refusal(THREE)).contains("has a cluster already");
+        assertThat(site.refusal("--add four,127.0.0.2")).contains("is node 2 already");
+        assertThat(site.refusal("--add four,secrets")).contains("is taken");
+        Files.writeString(site.path("init.properties"), "hosts=one");
+        assertThat(site.refusal("--add four")).contains("is damaged");
+        Files.createDirectory(site.path(".draft"));
+        assertThat(site.refusal("--renew")).contains("another run");
+        Files.delete(site.path("init.properties"));
+        assertThat(site.refusal(THREE + " --name new")).contains("empty folder");
+    }
+
+    @Test
+    void withoutAPlaceForProfilesTheNextStepsNameTheSettings() throws Exception {
+        Files.createFile(site.folder().resolve("config"));
+        assertThat(site.succeed(THREE).out()).contains("--command-config").doesNotContain("--profile");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --json                  | name the hosts
+        --hosts one,,three      | is not a host
+        --hosts one:9092        | no port
+        --hosts ../one          | is not a host
+        --hosts kafka_1         | is not a host
+        --hosts 10.0.0.256      | is not a host
+        --hosts one,ONE         | is node 1 already
+        --hosts one,secrets     | is taken
+        --hosts one --port 9404 | console
+        --hosts one --days 0    | from 1 to
+        --hosts one --add two   | exclude each other
+        --renew                 | is no folder of
+        """)
+    void aMistakeIsNamed(String options, String message) throws Exception {
+        assertThat(site.refusal(options)).contains(message);
+    }
+}
