@@ -196,6 +196,7 @@ def steps() -> list[Step]:
         Step("packages/release", lambda _: ["package/test-release"], places=2),
         script("packages/kinds", "package/test", places=1),
         script("matrix/console", "compat-tests/console/run", "--workday", places=1),
+        Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
     return sorted(listed, key=lambda step: -step.places)

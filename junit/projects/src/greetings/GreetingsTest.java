@@ -10,7 +10,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.kafka.KafkaConnectionDetails;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -48,7 +47,7 @@ class GreetingsTest {
     }
 
     @Test
-    void bootGetsTheConnectionDetails(@Qualifier("ottlaConnectionDetails") KafkaConnectionDetails details) {
+    void bootGetsTheConnectionDetails(@Autowired KafkaConnectionDetails details) {
         assertEquals(
                 List.of(System.getProperty("spring.embedded.kafka.brokers")),
                 details.getConsumer().getBootstrapServers());

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -34,13 +37,15 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * }</pre>
  */
 public final class OttlaExtension
-        implements BeforeAllCallback,
+        implements ExecutionCondition,
+                BeforeAllCallback,
                 AfterAllCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
                 TestInstancePostProcessor,
                 ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OttlaExtension.class);
+    private static final int JAVA_MIN = 21;
     private static final String BROKER = "broker";
     private static final String CLIENTS = "clients of ";
 
@@ -109,8 +114,28 @@ public final class OttlaExtension
         return RegistryUrls.of(cluster());
     }
 
+    /**
+     * Starts the brokers of a class that has one instance for all its tests. Other extensions, such as Spring's, prepare
+     * that instance before {@link #beforeAll}, and may need the address. JUnit 5.8 has no other callback this early.
+     */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (context.getTestMethod().isEmpty() && hasOneInstance(context)) {
+            beforeAll(context);
+        }
+        return ConditionEvaluationResult.enabled("Ottla disables no test");
+    }
+
+    private static boolean hasOneInstance(ExtensionContext context) {
+        return context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS));
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
+        if (Runtime.version().feature() < JAVA_MIN) {
+            throw new ExtensionConfigurationException("Ottla needs Java 21 or newer, so run the tests on such a JDK,"
+                    + " for example with mvn test -Djvm=JDK/bin/java; your own code can stay on Java 17");
+        }
         Owned there = context.getStore(NAMESPACE).get(BROKER, Owned.class);
         if (there == null || !there.owner().equals(context.getUniqueId())) {
             start(context);
@@ -124,8 +149,8 @@ public final class OttlaExtension
     }
 
     private OttlaCluster clusterForNewInstance(ExtensionContext context) {
-        if (context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))) {
-            // With this lifecycle, JUnit makes the instance before it calls beforeAll.
+        if (hasOneInstance(context)) {
+            // With this lifecycle, JUnit makes the instance before it calls beforeAll. Conditions may be off.
             beforeAll(context);
         }
         return requiredCluster(context);
@@ -253,12 +278,13 @@ public final class OttlaExtension
 
     private record OpenClients(List<AutoCloseable> clients) {
         void add(AutoCloseable client) {
-            clients.add(client);
+            // The newest client is closed first.
+            clients.add(0, client);
         }
 
         void closeAll() {
             IllegalStateException failed = null;
-            for (AutoCloseable client : clients.reversed()) {
+            for (AutoCloseable client : clients) {
                 try {
                     client.close();
                 } catch (Exception e) {

@@ -27,10 +27,18 @@ class ReadmeTest {
     @ValueSource(strings = {"spring-boot-3", "oldest-versions"})
     void theProjectsHaveTheDependencyOfTheManual(String project) throws IOException {
         List<String> dependencies = blocks(TESTING, "xml");
-        assertThat(dependencies).hasSize(1);
         assertThat(Files.readString(PROJECTS.resolve(project).resolve("pom.xml"))
                         .replaceAll("\\s", ""))
                 .contains(dependencies.getFirst().replaceAll("\\s", ""));
+    }
+
+    @Test
+    void theProjectOnJava17HasThePluginOfTheManual() throws IOException {
+        String pom = Files.readString(PROJECTS.resolve("spring-versions/pom.xml"));
+        assertThat(blocks(TESTING, "xml"))
+                .filteredOn(block -> block.contains("toolchains"))
+                .singleElement()
+                .satisfies(plugin -> assertThat(pom).containsIgnoringWhitespaces(plugin));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * System properties with the address of a running broker. When the broker is closed, the properties get back their
  * earlier values. An earlier value may be the address of another broker. This address is restored only if the other
- * broker still runs. Owned by one {@link OttlaEmbeddedKafkaBroker}.
+ * broker still runs. Owned by one {@link EmbeddedCluster}.
  */
 final class AddressProperties {
 

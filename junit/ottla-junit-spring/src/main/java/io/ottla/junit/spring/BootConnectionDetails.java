@@ -4,53 +4,32 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
-import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.context.ApplicationContext;
-import org.springframework.core.env.Environment;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives Spring Boot the brokers' addresses as a bean of its type {@code KafkaConnectionDetails}. The bean is a proxy,
- * since Boot is optional, and its versions 3 and 4 have that interface in different packages.
+ * Adds a bean of Spring Boot's type {@code KafkaConnectionDetails} to a context that has none, such as a test slice.
+ * The bean is a proxy, since Boot is optional, and its versions 3 and 4 have that interface in different packages.
+ *
+ * <p>Runs when all beans are defined, so it never displaces Boot's own bean. Only that one follows the test's
+ * properties, such as the security protocol.
  */
-record BootConnectionDetails(ApplicationContext context, String addresses)
-        implements BeanDefinitionRegistryPostProcessor, InvocationHandler {
+record BootConnectionDetails(String addresses) implements BeanFactoryPostProcessor, InvocationHandler {
     private static final List<String> INTERFACES = List.of(
             "org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails",
             "org.springframework.boot.autoconfigure.kafka.KafkaConnectionDetails");
 
     @Override
-    public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-        if (!hasOwnConnection(context.getEnvironment())) {
-            INTERFACES.stream()
-                    .filter(name -> ClassUtils.isPresent(name, context.getClassLoader()))
-                    .findFirst()
-                    .ifPresent(name -> registry.registerBeanDefinition(
-                            "ottlaConnectionDetails",
-                            definition(ClassUtils.resolveClassName(name, context.getClassLoader()))));
-        }
-    }
-
-    /** True if properties say how to connect. With the bean, Boot would ignore them. */
-    private boolean hasOwnConnection(Environment environment) {
-        Stream<String> ofOneClient = Stream.of("consumer.", "producer.", "admin.", "streams.")
-                .flatMap(client -> Stream.of("bootstrap-servers", "bootstrap-servers[0]", "ssl.bundle")
-                        .map(client::concat));
-        return !addresses.equals(environment.getProperty("spring.kafka.bootstrap-servers"))
-                || Stream.concat(ofOneClient, Stream.of("ssl.bundle"))
-                        .map("spring.kafka."::concat)
-                        .anyMatch(environment::containsProperty);
-    }
-
-    private <T> RootBeanDefinition definition(Class<T> type) {
-        var definition = new RootBeanDefinition(
-                type, () -> type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this)));
-        // The application's own bean of this type takes precedence.
-        definition.setFallback(true);
-        return definition;
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        INTERFACES.stream()
+                .filter(name -> ClassUtils.isPresent(name, loader))
+                .findFirst()
+                .map(name -> ClassUtils.resolveClassName(name, loader))
+                .filter(type -> beans.getBeanNamesForType(type, true, false).length == 0)
+                .ifPresent(type -> beans.registerSingleton(
+                        "ottlaConnectionDetails", Proxy.newProxyInstance(loader, new Class<?>[] {type}, this)));
     }
 
     @Override

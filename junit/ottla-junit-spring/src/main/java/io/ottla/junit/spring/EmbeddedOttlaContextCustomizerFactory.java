@@ -1,6 +1,7 @@
 package io.ottla.junit.spring;
 
 import java.util.List;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
@@ -15,7 +16,15 @@ final class EmbeddedOttlaContextCustomizerFactory implements ContextCustomizerFa
     @Override
     public ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> configAttributes) {
-        EmbeddedOttla annotation = TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedOttla.class);
-        return annotation == null ? null : new EmbeddedOttlaContextCustomizer(annotation);
+        // Spring calls this for each test of a project, also in versions that lack TestContextAnnotationUtils.
+        EmbeddedOttla annotation = Requirements.hasSpring6()
+                ? TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedOttla.class)
+                : AnnotatedElementUtils.findMergedAnnotation(testClass, EmbeddedOttla.class);
+        if (annotation == null) {
+            return null;
+        }
+        // An error at this point is reported as it is, and not as the cause of a context that has failed to load.
+        Requirements.check();
+        return new EmbeddedOttlaContextCustomizer(annotation);
     }
 }

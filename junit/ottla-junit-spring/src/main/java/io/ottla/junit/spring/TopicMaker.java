@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 
-/** Creates the topics of an {@link OttlaEmbeddedKafkaBroker} with Kafka's admin client. */
+/** Creates the topics of an {@link EmbeddedCluster} with Kafka's admin client. */
 final class TopicMaker {
     private final String bootstrapServers;
     private final Duration patience;
