@@ -2,6 +2,7 @@ package io.ottla.broker.shard;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,9 @@ public final class Shard {
     private final Turn turn = new Turn();
     private volatile ShardClock clock = ShardClock.UNCHECKED;
     private volatile Runnable wakeOwner = () -> {};
+
+    /** Null in virtual time, where a turn takes no time. */
+    private LongSupplier steadyClockMs;
 
     /**
      * @param index the shard's place among the broker's shards
@@ -157,6 +161,11 @@ public final class Shard {
         wakeOwner = wake;
     }
 
+    /** Sets the clock from which the owner takes the steady time of its turns. Called before the first turn. */
+    void timeBy(LongSupplier steadyMs) {
+        steadyClockMs = steadyMs;
+    }
+
     private void deliver(ShardMessage message) {
         try {
             message.deliver(turn);
@@ -194,6 +203,11 @@ public final class Shard {
         @Override
         public long steadyMs() {
             return steadyMs;
+        }
+
+        @Override
+        public long exactSteadyMs() {
+            return steadyClockMs == null ? steadyMs : steadyClockMs.getAsLong() - pausedMs;
         }
 
         @Override

@@ -68,6 +68,7 @@ final class ShardThread {
         this.onFatal = onFatal;
         this.thread = new Thread(this::run, "ottla-" + name + "-" + shard.index());
         shard.onMessage(this::sent);
+        shard.timeBy(this::steadyMs);
     }
 
     void start() {

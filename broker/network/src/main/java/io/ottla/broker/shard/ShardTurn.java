@@ -22,6 +22,9 @@ public interface ShardTurn {
      */
     long steadyMs();
 
+    /** {@link #steadyMs} is read before the burst, so it may be older than a message. A promised wait counts from this. */
+    long exactSteadyMs();
+
     /** The total time in which the shard could not run, as while its process was stopped. {@link #timers} count it. */
     long pausedMs();
 

@@ -48,6 +48,20 @@ class ShardsTest {
     }
 
     @Test
+    void theExactTimeGoesOnDuringABurst() {
+        CompletableFuture<Long> passedMs = new CompletableFuture<>();
+        try (Shards shards = start(1)) {
+            shards.all().getFirst().send(turn -> {
+                new CompletableFuture<>()
+                        .completeOnTimeout("over", 20, TimeUnit.MILLISECONDS)
+                        .join();
+                passedMs.complete(turn.exactSteadyMs() - turn.steadyMs());
+            });
+            assertThat(passedMs.join()).isGreaterThanOrEqualTo(20);
+        }
+    }
+
+    @Test
     void messagesOfEachSenderKeepTheirOrder() throws InterruptedException {
         int senders = 4;
         int messagesEach = 20_000;

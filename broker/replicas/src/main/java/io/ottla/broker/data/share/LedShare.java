@@ -149,7 +149,7 @@ final class LedShare {
     }
 
     private long nowMs() {
-        return table.turn().steadyMs();
+        return table.turn().exactSteadyMs();
     }
 
     // Loading.
@@ -391,7 +391,9 @@ final class LedShare {
             timerMs = deadlineMs;
             timer = table.turn()
                     .timers()
-                    .at(table.turn().nowMs() + deadlineMs - nowMs(), firedMs -> later(this::timeHasCome));
+                    .at(
+                            table.turn().nowMs() + deadlineMs - table.turn().steadyMs(),
+                            firedMs -> later(this::timeHasCome));
         }
     }
 
