@@ -169,6 +169,11 @@ final class IoLoops {
     /** Ends the loops, and waits for them. */
     void end(Duration patience) {
         State last = state.updateAndGet(now -> new State(now.loops(), now.orders(), true));
+        // A loop passes the tasks of a moved connection on. So none may end before all have run their waiting tasks.
+        last.loops().stream()
+                .map(loop -> loop.eventLoop().submit(() -> {}))
+                .toList()
+                .forEach(ran -> ran.awaitUninterruptibly(patience.toMillis()));
         last.loops().stream()
                 .map(loop -> loop.eventLoop().shutdownGracefully(0, patience.toMillis(), TimeUnit.MILLISECONDS))
                 .toList()

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -106,6 +107,28 @@ class MovedConnectionTest {
 
             Await.until(Duration.ofSeconds(30), () -> "free memory", () -> server.requestBytesInFlight() == 0);
         }
+    }
+
+    @Test
+    void aStopRunsTheTasksThatStillWaitOnTheFormerLoop() throws Exception {
+        AtomicBoolean hasRun = new AtomicBoolean();
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect()) {
+            client.send("first");
+            Exchange first = server.next();
+            EventLoop former = first.connectionLoop();
+            server.swapLoops();
+            Runnable moveAndFallBehind = () -> {
+                ConnectionLoop moving =
+                        server.loops().of(former).connections().getFirst().loop();
+                first.answer(RawResponse.of("first"));
+                former.execute(
+                        () -> moving.get().eventLoop().terminationFuture().awaitUninterruptibly(300));
+                moving.execute(() -> hasRun.set(true));
+            };
+            former.submit(moveAndFallBehind).get();
+        }
+        assertThat(hasRun).isTrue();
     }
 
     /** Netty reads a socket once more after a pause, if it had found the socket ready before. */

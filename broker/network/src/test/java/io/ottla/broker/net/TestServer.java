@@ -44,6 +44,7 @@ final class TestServer implements AutoCloseable {
 
     final MetricsRegistry metrics = new MetricsRegistry();
     private final NetworkServer server;
+    private volatile boolean isClosing;
 
     TestServer() throws IOException {
         this(ROOMY, UNLIMITED, MAX_FRAME_BYTES);
@@ -135,6 +136,9 @@ final class TestServer implements AutoCloseable {
             exchange.answer(RawResponse.of(text(exchange)));
         } else {
             requests.add(exchange);
+            if (isClosing) {
+                answerOpenRequests();
+            }
         }
     }
 
@@ -234,16 +238,7 @@ final class TestServer implements AutoCloseable {
         return exchange;
     }
 
-    /**
-     * Waits for the end of the thread {@code answering}, and answers the requests that are still open. They belong to
-     * closed connections, for which {@link #drain} does not wait.
-     */
-    private void answerTheRest(Thread answering) {
-        try {
-            answering.join();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+    private void answerOpenRequests() {
         for (Exchange open = requests.poll(); open != null; open = requests.poll()) {
             open.answer(new Answer.Nothing(0));
         }
@@ -253,18 +248,9 @@ final class TestServer implements AutoCloseable {
     @Override
     public void close() {
         overloaded.set(false);
-        Thread answering = Thread.ofVirtual().start(() -> {
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    requests.take().answer(new Answer.Nothing(0));
-                } catch (InterruptedException e) {
-                    return;
-                }
-            }
-        });
+        isClosing = true;
+        answerOpenRequests();
         drain(PATIENCE);
-        answering.interrupt();
-        answerTheRest(answering);
         server.close();
         assertThat(server.buffersInUse()).as("buffers in use").isZero();
     }
