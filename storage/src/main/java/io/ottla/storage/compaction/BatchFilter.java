@@ -28,6 +28,8 @@ import java.util.function.IntPredicate;
  * </ul>
  */
 final class BatchFilter {
+    private static final int SHARED_ROOM_BYTES_MAX = 1 << 20;
+
     private final OffsetMap keys;
     private final CleanedTransactions transactions;
     private final LastRecords lastRecords;
@@ -40,6 +42,9 @@ final class BatchFilter {
     private boolean keepsOldRecords;
 
     private long removedOffset;
+
+    /** Rebuilt batches share it. Garbage of the log's size would stop all requests for many collections. */
+    private ByteBuffer room = ByteBuffer.allocate(0);
 
     /**
      * The limits of one compaction.
@@ -67,7 +72,7 @@ final class BatchFilter {
         /** Copy the batch unchanged. */
         record Kept() implements Verdict {}
 
-        /** Write this batch instead. */
+        /** Write this batch instead. It is valid until the next verdict. */
         record Replaced(ByteBuffer batch) implements Verdict {}
     }
 
@@ -239,9 +244,19 @@ final class BatchFilter {
         return new Verdict.Replaced(builder.lastOffset(batch.lastOffset()).build());
     }
 
+    private BatchBuilder builderFor(RecordBatch batch) {
+        if (batch.sizeInBytes() > SHARED_ROOM_BYTES_MAX) {
+            return BatchBuilder.inPlaceOf(batch, batch.sizeInBytes());
+        }
+        if (batch.sizeInBytes() > room.capacity()) {
+            room = ByteBuffer.allocate(batch.sizeInBytes());
+        }
+        return BatchBuilder.inPlaceOf(batch, room);
+    }
+
     /** @param stays tells for each position in the batch whether the record stays; at least one must */
     private Verdict rebuilt(RecordBatch batch, IntPredicate stays, OptionalLong horizonMs) {
-        BatchBuilder builder = BatchBuilder.inPlaceOf(batch, batch.sizeInBytes());
+        BatchBuilder builder = builderFor(batch);
         horizonMs.ifPresent(builder::deleteHorizonMs);
         try (RecordReader records = RecordReader.open(batch, limits.unpackedBytesMax())) {
             for (int place = 0; records.hasNext(); place++) {

@@ -53,7 +53,11 @@ public final class BatchBuilder {
 
     /** @param sizeInBytes the expected uncompressed size; the batch may get larger */
     public BatchBuilder(int sizeInBytes) {
-        unpacked = new GrowingBytes(Math.max(RecordBatch.HEADER_SIZE, sizeInBytes));
+        this(new GrowingBytes(Math.max(RecordBatch.HEADER_SIZE, sizeInBytes)));
+    }
+
+    private BatchBuilder(GrowingBytes empty) {
+        unpacked = empty;
         unpacked.reserve(RecordBatch.HEADER_SIZE);
     }
 
@@ -64,8 +68,16 @@ public final class BatchBuilder {
      * @param sizeInBytes the expected uncompressed size
      */
     public static BatchBuilder inPlaceOf(RecordBatch batch, int sizeInBytes) {
-        BatchBuilder builder = new BatchBuilder(sizeInBytes)
-                .baseOffset(batch.baseOffset())
+        return inPlaceOf(batch, new BatchBuilder(sizeInBytes));
+    }
+
+    /** Builds in {@code room} if the records fit. The batch is then valid only until the next use of that buffer. */
+    public static BatchBuilder inPlaceOf(RecordBatch batch, ByteBuffer room) {
+        return inPlaceOf(batch, new BatchBuilder(new GrowingBytes(room)));
+    }
+
+    private static BatchBuilder inPlaceOf(RecordBatch batch, BatchBuilder builder) {
+        builder.baseOffset(batch.baseOffset())
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .compression(Compression.forId(batch.compressionId()).orElse(Compression.NONE));
@@ -225,7 +237,7 @@ public final class BatchBuilder {
         return unpacked.size();
     }
 
-    /** Returns the batch in a buffer of its own, from position 0 to the limit. Call it once, after the last record. */
+    /** Returns the batch, from position 0 to the limit. Call it once, after the last record. */
     public ByteBuffer build() {
         if (lastOffset < baseOffset) {
             throw new IllegalStateException("the batch has neither records nor offsets");

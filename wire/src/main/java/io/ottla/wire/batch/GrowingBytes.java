@@ -15,7 +15,11 @@ final class GrowingBytes extends OutputStream {
     private ByteBuffer bytes;
 
     GrowingBytes(int capacity) {
-        this.bytes = Bytes.allocate(capacity);
+        this(Bytes.allocate(capacity));
+    }
+
+    GrowingBytes(ByteBuffer room) {
+        this.bytes = room.clear();
     }
 
     int size() {
@@ -27,7 +31,7 @@ final class GrowingBytes extends OutputStream {
         return bytes.slice(0, bytes.position());
     }
 
-    /** Adds {@code count} zero bytes. The caller can fill them in through {@link #view}. */
+    /** Skips {@code count} bytes. The caller must fill them in through {@link #view}. */
     void reserve(int count) {
         ensureRoom(count);
         bytes.position(bytes.position() + count);
