@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.stream.ChunkedInput;
 import io.ottla.broker.net.tls.TlsEndpoint;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Copies a response with much record data into pieces. A piece spans as many partitions as it can hold, since each piece
@@ -28,11 +30,22 @@ final class ResponsePieces implements ChunkedInput<ByteBuf>, AutoCloseable {
     private int copied;
     private boolean isClosed;
 
+    /** Null unless the pieces take turns with other connections. */
+    private Channel channel;
+
+    private boolean awaitsTurn;
+
     /** @param freeMemory frees the message's bytes. The pieces release its files themselves */
     ResponsePieces(EncodedMessage message, Runnable freeMemory) {
         this.message = message;
         this.parts = new ArrayDeque<>(message.parts());
         this.freeMemory = freeMemory;
+    }
+
+    /** Lets the loop look at its other sockets after each piece. A fast client would keep it for the whole response. */
+    ResponsePieces takingTurnsOn(Channel own) {
+        channel = own;
+        return this;
     }
 
     /** The memory that the response holds while a client does not read: the message's bytes, and one piece. */
@@ -42,6 +55,9 @@ final class ResponsePieces implements ChunkedInput<ByteBuf>, AutoCloseable {
 
     @Override
     public ByteBuf readChunk(ByteBufAllocator allocator) throws IOException {
+        if (awaitsTurn) {
+            return null;
+        }
         int count = Math.min(PIECE_BYTES, message.totalSize() - copied);
         ByteBuf piece = allocator.directBuffer(count, count);
         try {
@@ -54,7 +70,18 @@ final class ResponsePieces implements ChunkedInput<ByteBuf>, AutoCloseable {
             throw e;
         }
         copied += count;
+        if (channel != null && !isEndOfInput()) {
+            awaitsTurn = true;
+            LoopTimers.after(channel.eventLoop(), 0, TimeUnit.NANOSECONDS, this::takeTurn);
+        }
         return piece.writerIndex(count);
+    }
+
+    private void takeTurn() {
+        awaitsTurn = false;
+        if (!isClosed) {
+            channel.flush();
+        }
     }
 
     private void copyFromNextPart(ByteBuffer room) throws IOException {

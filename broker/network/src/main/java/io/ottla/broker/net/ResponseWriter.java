@@ -243,7 +243,7 @@ final class ResponseWriter {
         EncodedMessage message = encode(body, memory);
         boolean hasSmallSlices = externalSize / message.externals().size() <= COPIED_BYTES_MAX;
         if (!sendsFiles) {
-            noteFilesUntil(writePieces(new ResponsePieces(message, memory::release)), message);
+            noteFilesUntil(writePieces(new ResponsePieces(message, memory::release).takingTurnsOn(channel)), message);
         } else if (hasSmallSlices && message.totalSize() <= ResponsePieces.PIECE_BYTES) {
             try (ResponsePieces whole = new ResponsePieces(message, memory::release)) {
                 writePart(whole.readChunk(channel.alloc()), message.totalSize(), 1);

@@ -148,6 +148,19 @@ class ResponsePiecesTest {
     }
 
     @Test
+    void eachPieceWaitsForAnotherTurnOfTheLoop() throws IOException {
+        try (ResponsePieces pieces =
+                new ResponsePieces(response(60).encode(ByteBuffer::allocate), () -> {}).takingTurnsOn(channel)) {
+            for (int piece = 1; piece <= 2; piece++) {
+                pieces.readChunk(buffers).release();
+                assertThat(pieces.readChunk(buffers)).isNull();
+                assertThat(pieces.progress()).isEqualTo((long) piece * ResponsePieces.PIECE_BYTES);
+                channel.runPendingTasks();
+            }
+        }
+    }
+
+    @Test
     void aResponseForAClosedChannelIsDropped() throws IOException {
         channel.finishAndReleaseAll();
 
