@@ -81,12 +81,22 @@ class Values(unittest.TestCase):
     def test_declared_topics_get_a_job_and_leave_the_nodes_alone(self) -> None:
         topic = {"name": "orders", "partitions": 6, "config": {"retention.ms": 604_800_000, "cleanup": {"policy": ["compact", "delete"]}}}
         plain, declared = render(), render(provisioning={"topics": [topic]})
-        files, job = sorted(declared.keys() - plain.keys())
+        _, files, job = sorted(declared.keys() - plain.keys())
         self.assertEqual({name: declared[name] for name in plain}, plain)
         self.assertEqual(yaml.safe_load(declared[files]["data"]["topics.yaml"])["spec"],
                          {"partitions": 6, "replicas": None, "config": {"retention.ms": "604800000", "cleanup.policy": "compact,delete"}})
         self.assertNotIn(job, render(provisioning={"topics": [topic | {"partitions": 7}]}))
         self.assertNotIn(job, render(provisioning={"topics": [topic]}, image={"tag": "other"}))
+
+    def test_argo_cd_applies_a_revert_without_pruning(self) -> None:
+        first = render(provisioning={"topics": [{"name": "a"}]})
+        [job] = [each for each in first.values() if each["kind"] == "Job"]
+        self.assertEqual(job["metadata"].get("annotations"),
+                         {"argocd.argoproj.io/hook": "Sync", "argocd.argoproj.io/hook-delete-policy": "BeforeHookCreation"})
+        # Only a changed object that is no hook starts a sync.
+        for second in (render(provisioning={"topics": [{"name": "b"}]}), render(provisioning={"topics": [{"name": "a"}], "force": True})):
+            live = first | second
+            self.assertTrue([name for name, each in first.items() if each is not job and each != live[name]])
 
     def test_provisioning_refuses_a_secret_and_more_replicas_than_nodes(self) -> None:
         with self.assertRaisesRegex(Refused, "name it in provisioning.secrets"):

@@ -44,7 +44,7 @@ final class ResourceReader {
         return secrets;
     }
 
-    /** @param passwords returns the text for a user's field {@code password} */
+    /** @param passwords returns the password that a user's field names */
     Declared read(Function<Field, String> passwords) {
         List<Declared.Topic> topics = new ArrayList<>();
         List<Declared.User> users = new ArrayList<>();
