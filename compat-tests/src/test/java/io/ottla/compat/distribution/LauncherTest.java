@@ -157,7 +157,7 @@ class LauncherTest {
             assertThat(start.errors())
                     .isEqualToIgnoringNewLines("ottla: cannot start: listener PLAINTEXT cannot be opened at " + address
                             + ": another program has the port (is Ottla already running?);"
-                            + " stop it, or choose another port");
+                            + " stop it, or choose another port with --listen HOST:PORT or the key listeners");
         }
     }
 

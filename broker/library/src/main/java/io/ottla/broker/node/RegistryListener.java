@@ -48,7 +48,9 @@ final class RegistryListener {
                     node.metrics());
         } catch (IOException e) {
             throw new IOException(
-                    "the schema registry cannot be served at " + wanted + ": " + BindFailure.reason(e), e);
+                    "the schema registry cannot be served at " + wanted + ": "
+                            + BindFailure.reason(e, "--schemas PORT or the key ottla.schemas.listener"),
+                    e);
         }
         node.parts().add("The port of the schema registry", endpoint::close);
     }

@@ -46,7 +46,7 @@ class BindFailureTest {
             assertThat(refused).isNotNull();
             assertThat(BindFailure.reason(wanted, refused))
                     .isEqualTo("another program has the port (is Ottla already running?);"
-                            + " stop it, or choose another port");
+                            + " stop it, or choose another port with --listen HOST:PORT or the key listeners");
         }
     }
 

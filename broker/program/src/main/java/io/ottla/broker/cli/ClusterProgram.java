@@ -36,7 +36,6 @@ import picocli.CommandLine.ParseResult;
 final class ClusterProgram extends Command {
     private static final int NODES = 3;
     private static final int NODES_WITH_A_SPARE = 3;
-    private static final int NODES_MAX = 9;
     private static final int PORT = 9092;
     private static final String SECURE = "--secure";
     private static final String TEST = "--test";
@@ -132,8 +131,8 @@ final class ClusterProgram extends Command {
 
     private LocalCluster cluster(ParseResult parsed) {
         int count = CommandLineModel.value(parsed, "--nodes", Integer.class).orElse(NODES);
-        if (count < 1 || count > NODES_MAX) {
-            throw new SettingsException("--nodes " + count + " is not a number from 1 to " + NODES_MAX);
+        if (count < 1 || count > LocalCluster.NODES_MAX) {
+            throw new SettingsException("--nodes " + count + " is not a number from 1 to " + LocalCluster.NODES_MAX);
         }
         Optional<Integer> given = CommandLineModel.value(parsed, "--port", Integer.class);
         avoidedPort = given.isPresent() ? OptionalInt.empty() : LocalCluster.takenPort(PORT, 2 * count);
@@ -175,7 +174,7 @@ final class ClusterProgram extends Command {
             return ExitCode.FAILED;
         }
         isServing = true;
-        sayReady(cluster, since);
+        sayReady(cluster, since, Optional.empty());
         cluster.clientSettings()
                 .ifPresent(settings -> output.say("Clients need the settings in " + settings
                         + ", as in: ottla topics --bootstrap-server " + cluster.addresses() + " --command-config "
@@ -219,14 +218,14 @@ final class ClusterProgram extends Command {
             endAfterSignal();
         };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
-        sayReady(cluster, since);
+        sayReady(cluster, since, Optional.of("http://" + address));
         output.say(
                 "Tests control it at http://" + address + ". Data is in " + cluster.folder() + ". Ctrl-C stops all.");
         Thread.currentThread().join();
         return ExitCode.OK;
     }
 
-    private void sayReady(LocalCluster cluster, Instant since) {
+    private void sayReady(LocalCluster cluster, Instant since, Optional<String> testControl) {
         output.say("The cluster is ready after "
                 + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
                 + cluster.addresses());
@@ -237,6 +236,7 @@ final class ClusterProgram extends Command {
         output.json(() -> new JsonObject()
                 .put("bootstrapServer", cluster.addresses())
                 .put("schemaRegistryUrl", cluster.schemaRegistryUrl().orElse(null))
+                .put("testControl", testControl.orElse(null))
                 .put(
                         "commandConfig",
                         cluster.clientSettings().map(Object::toString).orElse(null))

@@ -28,6 +28,7 @@ final class LocalCluster {
     static final String METRICS = "ottla.metrics.listener";
     static final String CONSOLE = "ottla.console.listener";
     static final String REPLACE_LOST = "--replace-lost";
+    static final int NODES_MAX = 9;
 
     private static final int REPLICAS_MAX = 3;
     private static final int PORT_MAX = 65_535;
@@ -207,9 +208,10 @@ final class LocalCluster {
      * @param replacesLost whether a node may lack its data while the others have theirs
      * @return the nodes whose data folders still have to be formatted
      * @throws SettingsException when the nodes run already, lost data cannot be replaced, or the folder holds a cluster
-     *     of another size
+     *     of another size or a single broker
      */
     List<LocalNode> prepare(boolean replacesLost) throws IOException {
+        FolderKinds.checkForCluster(folder);
         refuseIfRunning();
         List<LocalNode> empty =
                 nodes.stream().filter(node -> !node.isFormatted()).toList();

@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
  * <p>For use by one thread. Any thread may call {@link #isAlive}, {@link #process} and {@link #awaitEnd}.
  */
 final class LocalNode {
+    static final String DATA = "data";
+
     /** Removed from the node's messages, which become part of a message of {@code ottla cluster}. */
     private static final Pattern MESSAGE_PREFIX =
             Pattern.compile("^(ottla:|Caused by:|Exception in thread \"[^\"]*\") ");
@@ -71,7 +73,7 @@ final class LocalNode {
     }
 
     Path data() {
-        return folder.resolve("data");
+        return folder.resolve(DATA);
     }
 
     boolean isFormatted() {

@@ -77,6 +77,16 @@ public final class Main {
                 }
 
                 @Override
+                public Optional<Endpoint> testControl() {
+                    return broker.testEndpoint();
+                }
+
+                @Override
+                public Optional<Endpoint> metrics() {
+                    return broker.metricsEndpoint();
+                }
+
+                @Override
                 public void close() {
                     broker.close();
                 }

@@ -4,6 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.observe.prometheus.MetricsEndpoint;
 import io.ottla.plugin.Distribution;
 import io.ottla.storage.json.JsonObject;
 import java.io.PrintStream;
@@ -43,6 +44,14 @@ final class Program {
             return Optional.empty();
         }
 
+        default Optional<Endpoint> testControl() {
+            return Optional.empty();
+        }
+
+        default Optional<Endpoint> metrics() {
+            return Optional.empty();
+        }
+
         @Override
         void close();
     }
@@ -53,13 +62,6 @@ final class Program {
 
         record Done(int exitCode) implements Outcome {}
     }
-
-    /**
-     * Kafka logs "Transitioning from RECOVERY to RUNNING" when a broker begins to serve. Scripts that start Kafka's
-     * container images wait for these words. Printed only with {@code --environment}, the option that Ottla's image
-     * uses.
-     */
-    private static final String SERVING = "The broker serves. Transitioning from RECOVERY to RUNNING";
 
     private final Starter starter;
     private final Map<String, String> environment;
@@ -102,11 +104,12 @@ final class Program {
         }
         Logger log = LoggerFactory.getLogger(Program.class);
         try {
+            settings.storage().logDirs().forEach(FolderKinds::checkForBroker);
             Running broker = starter.start(settings);
             PrintStream text = request.isJson() ? err : out;
             text.println(readyLine(broker, settings, since));
             if (options.environment().isPresent()) {
-                text.println(SERVING);
+                text.println(inKafkasWords(settings.node().nodeId()));
             }
             if (request.isJson()) {
                 out.println(readyJson(broker, settings));
@@ -138,6 +141,16 @@ final class Program {
                 + tookMs + " ms";
     }
 
+    /**
+     * The words by which Kafka's releases log that a broker serves. Testcontainers and other scripts that start Kafka's
+     * container images wait for one of them.
+     */
+    private static String inKafkasWords(int nodeId) {
+        return "The broker serves. Transitioning from RECOVERY to RUNNING" + System.lineSeparator()
+                + "For scripts that wait for Kafka: [KafkaServer id=" + nodeId
+                + "] started (kafka.server.KafkaServer), [KafkaRaftServer nodeId=" + nodeId + "] Kafka Server started";
+    }
+
     private static JsonObject readyJson(Running broker, Settings settings) {
         return new JsonObject()
                 .put("node", settings.node().nodeId())
@@ -146,6 +159,14 @@ final class Program {
                         broker.endpoints().stream().map(Endpoint::toString).toList())
                 .put("console", broker.console().isPresent() ? consoleAddress(broker, settings) : null)
                 .put("schemaRegistryUrl", broker.schemaRegistryUrl().orElse(null))
+                .put(
+                        "testControl",
+                        broker.testControl().map(at -> "http://" + at).orElse(null))
+                .put(
+                        "metrics",
+                        broker.metrics()
+                                .map(at -> "http://" + at + MetricsEndpoint.PATH)
+                                .orElse(null))
                 .put("process", ProcessHandle.current().pid());
     }
 

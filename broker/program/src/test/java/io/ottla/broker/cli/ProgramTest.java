@@ -67,7 +67,8 @@ class ProgramTest {
 
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualToIgnoringNewLines(
-                        "{\"node\":1,\"addresses\":[\"localhost:19092\",\"[::1]:19092\"],\"console\":null,\"schemaRegistryUrl\":null,\"process\":"
+                        "{\"node\":1,\"addresses\":[\"localhost:19092\",\"[::1]:19092\"],\"console\":null,\"schemaRegistryUrl\":null,"
+                                + "\"testControl\":null,\"metrics\":null,\"process\":"
                                 + ProcessHandle.current().pid() + "}");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains(" ready at ");
     }
@@ -124,7 +125,7 @@ class ProgramTest {
         assertThat(started.get().schemasListener()).isEqualTo(Endpoint.parse(address));
     }
 
-    /** Scripts that start Kafka's images wait for the message "Transitioning from RECOVERY to RUNNING". */
+    /** Scripts that start Kafka's images wait for one of these messages. */
     @Test
     void withTheEnvironmentOptionKafkasMessageIsPrintedToo(@TempDir Path folder) throws IOException {
         Path fallback = Files.createFile(folder.resolve("server.properties"));
@@ -134,7 +135,8 @@ class ProgramTest {
         assertThat(out.toString(StandardCharsets.UTF_8).lines().toList())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("Ottla "),
-                        line -> assertThat(line).contains("Transitioning from RECOVERY to RUNNING"));
+                        line -> assertThat(line).contains("Transitioning from RECOVERY to RUNNING"),
+                        line -> assertThat(line).contains("[KafkaServer id=1] started", "Kafka Server started"));
         assertThat(started.get().broker().defaultPartitions()).isEqualTo(3);
     }
 

@@ -133,7 +133,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(
                     "the console cannot be served at " + address.getHostString() + ":" + address.getPort() + ": "
-                            + BindFailure.reason(e),
+                            + BindFailure.reason(e, "--console PORT or the key ottla.console.listener"),
                     e);
         }
         endpoint.start();

@@ -61,7 +61,9 @@ public final class Testbed implements AutoCloseable {
                 TemporaryFolders.deleteEmpty(settings.storage().logDirs());
             }
             throw new BrokerStartException(
-                    "ottla.test.listener cannot be opened at " + wanted + ": " + BindFailure.reason(e), e);
+                    "ottla.test.listener cannot be opened at " + wanted + ": "
+                            + BindFailure.reason(e, "that key, or --test for a cluster"),
+                    e);
         }
     }
 

@@ -104,7 +104,10 @@ public final class MetricsEndpoint implements AutoCloseable {
                     host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port),
                     HttpListener.DEFAULT_BACKLOG);
         } catch (IOException e) {
-            throw new IOException("metrics cannot be served at " + host + ":" + port + ": " + BindFailure.reason(e), e);
+            throw new IOException(
+                    "metrics cannot be served at " + host + ":" + port + ": "
+                            + BindFailure.reason(e, "the key ottla.metrics.listener, or --metrics for a cluster"),
+                    e);
         }
         MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, listener);
         listener.start(Map.of(
