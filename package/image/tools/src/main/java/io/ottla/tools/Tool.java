@@ -26,6 +26,9 @@ public final class Tool {
         System.setErr(new PlainErrors(System.err));
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> failure.printStackTrace(System.err));
         HttpProbe.start(List.of(args));
+        if (main.equals(OwnTopicKeys.TOOL)) {
+            OwnTopicKeys.allow(arguments);
+        }
         // Reflection would wrap the tool's exception, and Java would print both.
         MethodHandles.publicLookup()
                 .findStatic(Class.forName(main), "main", MethodType.methodType(void.class, String[].class))
