@@ -21,6 +21,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
     TargetKind target();
 
+    /** The client's version. By default, it is that of Testcontainers for Java. */
+    String version() default "";
+
+    /** True if a short run tries none of the features. */
+    boolean isLong() default false;
+
+    /** A file of the checkout that the client's installation makes. Without it, the tests are skipped. */
+    String needs() default "";
+
     /** True if the tests need a program that starts Compose files. */
     boolean composes() default false;
 

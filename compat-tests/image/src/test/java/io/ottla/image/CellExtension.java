@@ -4,6 +4,8 @@ import io.ottla.compat.matrix.MatrixCase;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Tier;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -47,7 +49,8 @@ final class CellExtension implements InvocationInterceptor, ParameterResolver {
             throws Throwable {
         Cell cell = AnnotationSupport.findAnnotation(context.getRequiredTestClass(), Cell.class)
                 .orElseThrow();
-        String version = System.getProperty("testcontainers.version", "unknown");
+        String version =
+                cell.version().isEmpty() ? System.getProperty("testcontainers.version", "unknown") : cell.version();
         Optional<String> whyNot = whyNot(cell, context);
         if (whyNot.isPresent()) {
             invocation.skip();
@@ -61,12 +64,15 @@ final class CellExtension implements InvocationInterceptor, ParameterResolver {
 
     private static boolean isTried(Cell cell, String feature) {
         List<String> chosen = List.of(cell.inShortRun());
-        return Tier.current() == Tier.LONG || chosen.isEmpty() || chosen.contains(feature);
+        return Tier.current() == Tier.LONG || (chosen.isEmpty() && !cell.isLong()) || chosen.contains(feature);
     }
 
     private static Optional<String> whyNot(Cell cell, ExtensionContext context) {
         if (!isTried(cell, context.getDisplayName())) {
             return Optional.of("left to a long run");
+        }
+        if (Files.notExists(Path.of(System.getProperty("ottla.root"), cell.needs()))) {
+            return Optional.of(cell.needs() + " is not installed");
         }
         Engine engine = engine(context);
         if (engine.whyNot().isPresent()) {

@@ -1,5 +1,7 @@
 package io.ottla.image;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +62,12 @@ final class Clients {
             producer.send(new ProducerRecord<>(topic, "last"));
             producer.commitTransaction();
         }
+    }
+
+    /** Needs the coordinators of transactions and groups, and so their internal topics. */
+    static void assertServes(String bootstrapServers) {
+        produceInTransaction(bootstrapServers, "orders", 10);
+        assertThat(consume(bootstrapServers, "orders")).isEqualTo(values(10));
     }
 
     /** Reads the values of a topic up to the value "last". The topic must have one partition. */

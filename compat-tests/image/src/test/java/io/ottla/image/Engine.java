@@ -26,6 +26,11 @@ final class Engine implements AutoCloseable {
     /** The image's name, as a user would type it. */
     static final String IMAGE = "ottla-image-tests:latest";
 
+    /** Its other names. Some modules of Testcontainers take the tag for Confluent's version, and choose a mode by it. */
+    static final String AS_RELEASE = "ottla-image-tests:1.1.0";
+
+    static final String AS_VERSION_8 = "ottla-image-tests-for-apache-kafka:8.0.0";
+
     private static final String UNIX = "unix://";
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(20);
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(4);
@@ -127,8 +132,9 @@ final class Engine implements AutoCloseable {
                         "image",
                         "--engine",
                         program,
-                        "--tag",
-                        IMAGE),
+                        "--tag=" + IMAGE,
+                        "--tag=" + AS_RELEASE,
+                        "--tag=" + AS_VERSION_8),
                 Map.of(),
                 BUILT_WITHIN);
         if (made.exitCode() != 0) {
@@ -175,7 +181,7 @@ final class Engine implements AutoCloseable {
                 COMMAND_WITHIN);
     }
 
-    private static Answer command(List<String> command, Map<String, String> environment, Duration patience) {
+    static Answer command(List<String> command, Map<String, String> environment, Duration patience) {
         try {
             Path output = Files.createTempFile("ottla-image-tests", ".log");
             try {
@@ -205,7 +211,7 @@ final class Engine implements AutoCloseable {
     @Override
     public void close() {
         if (!program.isEmpty()) {
-            run("image", "rm", "--force", IMAGE);
+            run("image", "rm", "--force", IMAGE, AS_RELEASE, AS_VERSION_8);
         }
         if (service != null) {
             service.destroy();

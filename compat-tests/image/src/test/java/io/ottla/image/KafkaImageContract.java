@@ -85,7 +85,7 @@ abstract class KafkaImageContract<C extends GenericContainer<C>> {
      * With any image, Testcontainers may run its start script while it is still copying it (testcontainers-java#11682).
      * The shell then exits with 126, before the broker has run. Only that failure gets a second attempt.
      */
-    private void start(C container) {
+    static void start(GenericContainer<?> container) {
         try {
             container.start();
         } catch (ContainerLaunchException e) {
