@@ -37,6 +37,7 @@
     <module>broker/transfer</module>
     <module>broker/console</module>
     <module>broker/library</module>
+    <module>broker/embedded</module>
     <module>broker/program</module>
     <module>broker/simulation</module>
     <module>broker/architecture</module>
@@ -187,6 +188,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>ottla-broker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>ottla-broker-library</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -194,6 +194,7 @@ def steps() -> list[Step]:
         *on_kafka(suite),
         *on_laptops(suite),
         Step("packages/release", lambda _: ["package/test-release"], places=2),
+        Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2),
         script("packages/kinds", "package/test", places=1),
         script("matrix/console", "compat-tests/console/run", "--workday", places=1),
         Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2),

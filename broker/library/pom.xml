@@ -7,7 +7,7 @@
     <version>1.1.0</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
-  <artifactId>ottla-broker</artifactId>
+  <artifactId>ottla-broker-library</artifactId>
   <name>Ottla :: library</name>
   <description>A broker inside any JVM: its API, its settings, and the node that joins all modules.</description>
 
@@ -22,46 +22,21 @@
       <artifactId>ottla-broker-console</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Only for ottla.provision.files. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- These come with the modules below too. Maven prefers the nearest version of a library, so in a user's project
-         they must not lie five modules deep. -->
+    <!-- The modules below bring these too. Maven prefers the nearest version, which would be that of Kafka's jars. -->
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-controller</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-schemas</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
       <version>${jose4j.version}</version>
     </dependency>
+    <!-- Only for ottla.provision.files. -->
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>

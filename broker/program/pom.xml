@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-broker-library</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -24,7 +24,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- The libraries that an embedded broker takes from its project, or does without. -->
+    <!-- The libraries that are optional in the modules below. -->
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
@@ -75,7 +75,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-broker-library</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -25,7 +25,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
-    <!-- Optional, so that an embedded broker never changes the version that a project's generated code needs. -->
+    <!-- Only for the metrics of clients. The program and the embedded broker add it. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-javalite</artifactId>

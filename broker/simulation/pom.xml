@@ -48,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker</artifactId>
+      <artifactId>ottla-broker-library</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -85,12 +85,12 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
@@ -134,8 +134,8 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeGroupIds>org.apache.avro,com.fasterxml.jackson.core</includeGroupIds>
-              <includes>META-INF/*LICENSE,META-INF/NOTICE</includes>
+              <includeGroupIds>org.apache.avro,com.fasterxml.jackson.core,org.slf4j</includeGroupIds>
+              <includes>META-INF/*LICENSE*,META-INF/NOTICE</includes>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
               </fileMappers>
@@ -230,6 +230,19 @@
                 <relocation>
                   <pattern>com.networknt.</pattern>
                   <shadedPattern>io.ottla.formats.shaded.networknt.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.re2j.</pattern>
+                  <shadedPattern>io.ottla.formats.shaded.re2j.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.slf4j.</pattern>
+                  <shadedPattern>io.ottla.formats.shaded.slf4j.</shadedPattern>
+                </relocation>
+                <!-- SLF4J's system properties. -->
+                <relocation>
+                  <pattern>slf4j.</pattern>
+                  <shadedPattern>io.ottla.formats.shaded.slf4j.</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

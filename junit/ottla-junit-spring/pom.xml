@@ -24,6 +24,12 @@
       <artifactId>ottla-junit</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The classes of ottla-broker before its jar is made, for IDEs and "mvn compile". -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-library</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The user's project provides these. Kafka's own broker may be left out. -->
     <dependency>
       <groupId>org.springframework.kafka</groupId>

@@ -23,6 +23,12 @@
       <groupId>io.ottla</groupId>
       <artifactId>ottla-broker</artifactId>
     </dependency>
+    <!-- The classes of ottla-broker before its jar is made, for IDEs and "mvn compile". -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-library</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-schema-formats</artifactId>

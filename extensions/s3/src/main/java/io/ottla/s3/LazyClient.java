@@ -81,22 +81,8 @@ final class LazyClient implements AutoCloseable {
         }
         Optional<String> named = settings.text(S3Settings.PROVIDER);
         return named.isPresent()
-                ? FoundCredentials.of(named.get(), provider(named.get()))
+                ? FoundCredentials.of(named.get(), NamedProvider.create(named.get()))
                 : FoundCredentials.ofMachine(routes);
-    }
-
-    private static AwsCredentialsProvider provider(String className) throws IOException {
-        try {
-            return (AwsCredentialsProvider) Class.forName(className)
-                    .asSubclass(AwsCredentialsProvider.class)
-                    .getMethod("create")
-                    .invoke(null);
-        } catch (ReflectiveOperationException | ClassCastException unusable) {
-            throw new IOException(
-                    className + " is no provider of credentials with a method create(); correct or remove "
-                            + S3Settings.PREFIX + S3Settings.PROVIDER,
-                    unusable);
-        }
     }
 
     /** Does not wait for a client that is being built, but closes that one afterwards. */

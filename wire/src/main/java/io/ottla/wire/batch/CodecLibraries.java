@@ -1,41 +1,81 @@
 package io.ottla.wire.batch;
 
+import io.ottla.wire.batch.codec.Codec;
+import io.ottla.wire.batch.codec.SpareLibraries;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
- * Tells why the library of a codec cannot be used. An embedded broker may lack a jar, and native code may fail to load.
- * Each library has a class of its own here, so that it is loaded once, at its first use.
+ * Loads the libraries of the codecs, or tells why one cannot be used. An embedded broker may lack a jar, and native code
+ * may fail to load. Each library has a class of its own here, so that it is loaded once, at its first use.
  */
 final class CodecLibraries {
+    private static final ClassLoader OWN = CodecLibraries.class.getClassLoader();
+
     static final class Snappy {
-        static final Optional<String> PROBLEM =
-                load("snappy", "org.xerial.snappy:snappy-java", "org.xerial.snappy.Snappy");
+        static final Library LIBRARY = load("snappy", "org.xerial.snappy", "snappy-java", "org.xerial.snappy.Snappy");
+        static final Optional<Codec> SPARE = LIBRARY.spareCodec("SnappyCodec");
     }
 
     static final class Lz4 {
-        static final Optional<String> PROBLEM = load("lz4", "at.yawk.lz4:lz4-java", "net.jpountz.lz4.LZ4Factory");
+        static final Library LIBRARY = load("lz4", "at.yawk.lz4", "lz4-java", "net.jpountz.lz4.LZ4Factory");
     }
 
     static final class Zstd {
-        static final Optional<String> PROBLEM = load("zstd", "com.github.luben:zstd-jni", "com.github.luben.zstd.Zstd");
+        static final Library LIBRARY = load("zstd", "com.github.luben", "zstd-jni", "com.github.luben.zstd.Zstd");
+        static final Optional<Codec> SPARE = LIBRARY.spareCodec("ZstdCodec");
+    }
+
+    record Library(ClassLoader loader, Optional<String> problem) {
+        /** Returns the codec that works with a {@linkplain SpareLibraries spare copy}, if this library is one. */
+        private Optional<Codec> spareCodec(String simpleName) {
+            if (loader == OWN) {
+                return Optional.empty();
+            }
+            try {
+                Class<?> type = loader.loadClass(Codec.class.getPackageName() + "." + simpleName);
+                return Optional.of((Codec) type.getConstructor().newInstance());
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
     }
 
     private CodecLibraries() {}
 
     /** Initialises a class of the library, which loads the native code that the library cannot work without. */
-    private static Optional<String> load(String codec, String artifact, String className) {
+    private static Library load(String codec, String group, String artifact, String className) {
         try {
-            Class.forName(className);
-            return Optional.empty();
+            ClassLoader loader = loaderOf(artifact, className);
+            Class.forName(className, true, loader);
+            return new Library(loader, Optional.empty());
         } catch (ClassNotFoundException e) {
-            return Optional.of(codec + " records need " + artifact + " on the broker's class path");
+            return unusable(codec + " records need " + group + ":" + artifact + " on the broker's class path");
         } catch (VirtualMachineError e) {
             throw e;
-        } catch (Error e) {
+        } catch (IOException | Error e) {
             // Not only LinkageError: snappy-java has an error of its own.
             String cause = e.toString().lines().findFirst().orElseThrow();
-            return Optional.of("the broker cannot load the native code for " + codec + " (" + cause
+            return unusable("the broker cannot load the native code for " + codec + " (" + cause
                     + "); start it with -Djava.io.tmpdir=FOLDER, for a writable folder that is not mounted noexec");
+        }
+    }
+
+    private static Library unusable(String problem) {
+        return new Library(OWN, Optional.of(problem));
+    }
+
+    private static ClassLoader loaderOf(String artifact, String className) throws ClassNotFoundException, IOException {
+        try {
+            Class.forName(className, false, OWN);
+            return OWN;
+        } catch (ClassNotFoundException missing) {
+            return ServiceLoader.load(SpareLibraries.class, OWN)
+                    .findFirst()
+                    .orElseThrow(() -> missing)
+                    .open(artifact)
+                    .orElseThrow(() -> missing);
         }
     }
 }

@@ -98,9 +98,9 @@ public enum Compression {
     Optional<String> missingLibrary() {
         return switch (this) {
             case NONE, GZIP -> Optional.empty();
-            case SNAPPY -> CodecLibraries.Snappy.PROBLEM;
-            case LZ4 -> CodecLibraries.Lz4.PROBLEM;
-            case ZSTD -> CodecLibraries.Zstd.PROBLEM;
+            case SNAPPY -> CodecLibraries.Snappy.LIBRARY.problem();
+            case LZ4 -> CodecLibraries.Lz4.LIBRARY.problem();
+            case ZSTD -> CodecLibraries.Zstd.LIBRARY.problem();
         };
     }
 
@@ -109,9 +109,9 @@ public enum Compression {
         return switch (this) {
             case NONE -> throw new IllegalStateException("there is no codec for uncompressed records");
             case GZIP -> new GzipCodec();
-            case SNAPPY -> new SnappyCodec();
+            case SNAPPY -> CodecLibraries.Snappy.SPARE.orElseGet(() -> new SnappyCodec());
             case LZ4 -> new Lz4Codec(LZ4.defaultLevel());
-            case ZSTD -> new ZstdCodec();
+            case ZSTD -> CodecLibraries.Zstd.SPARE.orElseGet(() -> new ZstdCodec());
         };
     }
 

@@ -99,9 +99,6 @@ public final class ProvisionSettings {
             return declared;
         } catch (InvalidPathException e) {
             throw SettingsException.wrong(OttlaKeys.PROVISION_FILES, names, "files or folders, separated by commas");
-        } catch (NoClassDefFoundError e) {
-            throw new SettingsException(OttlaKeys.PROVISION_FILES
-                    + " needs the library org.snakeyaml:snakeyaml-engine; add it to your project");
         }
     }
 

@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
 /**
  * The I/O loops of a server. Further ones start when the {@link LoopPlan} or a caller asks for them, and stay until the
  * end. Any thread may use this class.
- *
- * <p>An application that embeds the broker may use Netty 4.1, for example with Spring Boot 3. Netty 4.2 deprecates
- * {@code NioEventLoopGroup}, but 4.1 lacks the successor.
  */
 @SuppressWarnings("deprecation")
 final class IoLoops {
@@ -99,7 +96,6 @@ final class IoLoops {
     }
 
     private void tryToAddLoop(State before) {
-        // Only the interface declares next() in the same way in Netty 4.1 and 4.2.
         EventLoopGroup single = new NioEventLoopGroup(1, threads);
         IoLoop added = new IoLoop(single.next(), pool);
         if (state.compareAndSet(before, new State(with(before.loops(), added), before.orders(), false))) {

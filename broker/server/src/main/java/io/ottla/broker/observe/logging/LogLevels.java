@@ -2,6 +2,7 @@ package io.ottla.broker.observe.logging;
 
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** The levels of this process's loggers. Changes are lost when the process ends. */
@@ -21,9 +22,12 @@ public interface LogLevels {
 
     /** The loggers of Logback, if the process uses it. Otherwise there are none, since SLF4J cannot list loggers. */
     static LogLevels ofThisProcess() {
+        Object own = LoggerFactory.getILoggerFactory();
+        // An embedded broker has its own SLF4J, whose factory supplies that of the application.
+        Object factory = own instanceof Supplier<?> forwarding ? forwarding.get() : own;
         // Compared by name, since Logback may be missing from the class path.
-        String factory = LoggerFactory.getILoggerFactory().getClass().getName();
-        return factory.equals("ch.qos.logback.classic.LoggerContext") ? LogbackLevels.ofThisProcess() : none();
+        boolean isLogback = factory.getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
+        return isLogback ? LogbackLevels.of(factory) : none();
     }
 
     static LogLevels none() {

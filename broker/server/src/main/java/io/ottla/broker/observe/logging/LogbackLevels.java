@@ -5,7 +5,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.slf4j.LoggerFactory;
 
 /** Reads and sets the levels of Logback's loggers. */
 final class LogbackLevels implements LogLevels {
@@ -16,8 +15,8 @@ final class LogbackLevels implements LogLevels {
         this.context = context;
     }
 
-    static LogLevels ofThisProcess() {
-        return new LogbackLevels((LoggerContext) LoggerFactory.getILoggerFactory());
+    static LogLevels of(Object context) {
+        return new LogbackLevels((LoggerContext) context);
     }
 
     @Override
