@@ -29,6 +29,8 @@ async function open (hash) {
   const context = await browser.newContext({ bypassCSP: true })
   const page = await context.newPage()
   page.setDefaultTimeout(PATIENCE_MS)
+  // A dozen pages start at once, each in a new process.
+  page.setDefaultNavigationTimeout(4 * PATIENCE_MS)
   page.troubles = []
   page.on('console', message => message.type() === 'error' && page.troubles.push(message.text()))
   page.on('pageerror', error => page.troubles.push(error.message))

@@ -25,6 +25,7 @@ async function open (status, fetch = async () => ({ ok: false, status, json: asy
   const [timers, said] = [[], []]
   const context = createContext({
     document: {
+      body: {},
       getElementById: () => new Element(),
       createElement: () => new Element(),
       createElementNS: () => new Element(),

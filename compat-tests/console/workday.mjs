@@ -187,7 +187,7 @@ const STEPS = {
     await page.getByRole('row', { name: 'topic parcels Write, Describe' }).waitFor()
     for (const title of ['Users', 'Quotas', 'ACLs']) {
       await link(title).click()
-      await page.getByRole('heading', { name: `${title} 1` }).waitFor()
+      await page.getByRole('heading', { name: `${title} ${title === 'Users' ? 2 : 1}` }).waitFor()
       await link(CLERK.username).waitFor()
       await fits(page, title.toLowerCase())
     }

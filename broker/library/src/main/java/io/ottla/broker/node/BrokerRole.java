@@ -15,6 +15,7 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.console.MirrorLags;
 import io.ottla.broker.observe.console.Tiers;
+import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
@@ -115,6 +116,10 @@ final class BrokerRole {
                 mirrors.isPresent() ? mirrors.get() : ABSENT,
                 provision.isPresent() ? provision.get() : ABSENT,
                 network);
+    }
+
+    Declarations declarations() {
+        return provision.isPresent() ? provision.get().declarations() : Declarations.NONE;
     }
 
     private Optional<ProvisionWiring> provisionIfDeclared() {

@@ -17,6 +17,7 @@ import io.ottla.broker.node.machine.RealMachine;
 import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
 import io.ottla.broker.observe.console.OwnFacts;
+import io.ottla.broker.observe.console.access.OwnAuthorizer;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.health.BudgetMetrics;
 import io.ottla.broker.observe.health.ClusterEvents;
@@ -47,6 +48,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -293,7 +295,14 @@ public final class NodeStart {
                         new OwnQueues(broker.shares()::partitions),
                         schemas,
                         broker.mirrorLags(),
-                        AccessKeys.standardPolicy(settings.configs().given())),
+                        new OwnAuthorizer(
+                                broker.network().authorizer(),
+                                settings.consoleSource().name(),
+                                AccessKeys.standardPolicy(settings.configs().given()),
+                                settings.consoleSource().security() instanceof Security.Sasl sasl
+                                        ? sasl.logins().plainUsers().keySet()
+                                        : Set.of()),
+                        broker::declarations),
                 settings.consoleWrites());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()

@@ -3,9 +3,11 @@ package io.ottla.broker.node;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.ProvisionSettings;
+import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -16,16 +18,20 @@ import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.access.Acl;
 import io.ottla.controller.decide.CreateTopics;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,6 +97,33 @@ final class ProvisionWiring implements BrokerPart {
                             topic.name(), topic.partitions(), (short) topic.replicas(), List.of(), topic.configs()));
         }
         return planned;
+    }
+
+    /** Tells the console what the next start would add. Blocks, since it reads the files again. */
+    Declarations declarations() {
+        Declared next = declaredNow();
+        Set<String> withPassword = new HashSet<>();
+        Set<Acl> acls = new HashSet<>();
+        Map<String, Set<String>> quotas = new HashMap<>();
+        for (Declared.User user : next.users()) {
+            user.password().ifPresent(unused -> withPassword.add(user.name()));
+            user.acls().orElse(List.of()).forEach(acl -> acls.add(acl.withCanonicalHost()));
+            quotas.put(user.name(), user.quotas().orElse(Map.of()).keySet());
+        }
+        Map<String, Set<String>> groups = new HashMap<>();
+        next.groups()
+                .forEach(group ->
+                        groups.put(group.name(), group.config().orElse(Map.of()).keySet()));
+        Set<String> topics = next.topics().stream().map(Declared.Topic::name).collect(Collectors.toSet());
+        return new Declarations(topics, withPassword, acls, quotas, groups);
+    }
+
+    private Declared declaredNow() {
+        try {
+            return ProvisionSettings.of(node.settings());
+        } catch (SettingsException beingEdited) {
+            return declared;
+        }
     }
 
     @Override

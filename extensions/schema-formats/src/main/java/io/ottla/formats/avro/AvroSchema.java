@@ -121,6 +121,11 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> sample(Optional<String> message) {
+        return AvroSample.of(root);
+    }
+
+    @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
         return write(json, types, JsonForm.UNSTATED).bytes();
     }

@@ -132,6 +132,11 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> sample(Optional<String> message) {
+        return JsonSample.of(root);
+    }
+
+    @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
         try {
             return Encoding.checked(this, JsonText.oneLine(json).getBytes(StandardCharsets.UTF_8));

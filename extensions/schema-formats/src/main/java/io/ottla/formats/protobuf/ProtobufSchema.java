@@ -156,6 +156,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> sample(Optional<String> message) {
+        return Messages.sampleOf(file, message);
+    }
+
+    @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
         return write(json, types, JsonForm.UNSTATED).bytes();
     }

@@ -99,6 +99,15 @@ public interface ParsedSchema {
         }
     }
 
+    /**
+     * Returns JSON with a plain value in each field, for a user to edit. It may break a rule such as a pattern. Empty if it would be large.
+     *
+     * @param message one of {@link #messages}; empty for the first
+     */
+    default Optional<String> sample(Optional<String> message) {
+        return Optional.empty();
+    }
+
     /** The full names of the messages that a record may be, with the default first. Only Protobuf has any. */
     default List<String> messages() {
         return List.of();

@@ -97,6 +97,11 @@ final class Handle implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> sample(Optional<String> message) {
+        return heap.inTurn(this, schema -> schema.sample(message));
+    }
+
+    @Override
     public byte[] fromJson(String json, Map<String, String> types) throws UnencodableException {
         return heap.inTurn(this, schema -> schema.fromJson(json, types));
     }

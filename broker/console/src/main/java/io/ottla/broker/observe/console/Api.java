@@ -1,7 +1,12 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.access.AccessPages;
+import io.ottla.broker.observe.console.access.OwnAuthorizer;
 import io.ottla.broker.observe.console.action.Actions;
+import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Caller;
@@ -23,7 +28,6 @@ import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Answers the console's requests under {@code /api}. {@code now} is the data of the start page. Any thread may call
@@ -40,9 +45,12 @@ import java.util.function.LongSupplier;
  * <pre>
  *                                       parameters
  *   GET  /api/now
+ *   GET  /api/me                        topic, group
  *   GET  /api/topics                    find, sort, limit, internal
  *   GET  /api/topics/NAME
  *   GET  /api/topics/NAME/settings      changeable
+ *   GET  /api/topics/NAME/count
+ *   GET  /api/topics/NAME/users         limit
  *   GET  /api/topics/NAME/hot
  *   GET  /api/topics/NAME/messages      see {@link MessageWindow}
  *   GET  /api/topics/NAME/search        the same, and next; see {@link TopicSearch}
@@ -76,7 +84,9 @@ final class Api {
     private final OwnQueues queues;
     private final Optional<OwnRegistry> registry;
     private final Optional<MirrorLags> mirrors;
-    private final Optional<AccessPolicy> policy;
+    private final OwnAuthorizer authorizer;
+    private final Supplier<Declarations> declarations;
+    private final Metrics metrics;
     private final Writes writes;
     private final Watch watch;
     private final Checkups checkups;
@@ -95,7 +105,9 @@ final class Api {
         this.queues = own.queues();
         this.registry = own.registry();
         this.mirrors = own.mirrors();
-        this.policy = own.policy();
+        this.authorizer = own.authorizer();
+        this.declarations = own.declarations();
+        this.metrics = own.metrics();
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
@@ -141,6 +153,7 @@ final class Api {
         String name = route.name();
         return switch (route.kind()) {
             case "now" -> now(address);
+            case "me" -> authorizer.rightsOf(home, query, clockMs.getAsLong()).toBytes();
             case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
@@ -151,6 +164,10 @@ final class Api {
                         : seen(view, address, seen -> topic(seen, name, schemas));
             }
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
+            case "topics/NAME/count" ->
+                shared.get(address, () -> asClient(LEADER_TIMEOUT_MS, client -> RecordCounts.of(client, name)));
+            case "topics/NAME/users" ->
+                asked(address, client -> new AccessPages(client, authorizer).ofTopic(name, query));
             case "topics/NAME/messages" -> {
                 MessageWindow window = MessageWindow.of(query);
                 yield asked(address, client -> new MessageReader(client, name, window, () -> decoder(schemas)).read());
@@ -175,10 +192,10 @@ final class Api {
             case "subjects" -> shared.get(address, () -> subjects(schemas).subjects(query));
             case "subjects/NAME" -> shared.get(address, () -> subjects(schemas).subject(name, query));
             case "subjects/NAME/schema" -> subjects(schemas).schema(name, query).toBytes();
-            case "acls" -> asked(address, client -> new AccessPages(client, policy).acls(query));
-            case "quotas" -> asked(address, client -> new AccessPages(client, policy).quotas(query));
-            case "users" -> asked(address, client -> new AccessPages(client, policy).users(query));
-            case "users/NAME" -> asked(address, client -> new AccessPages(client, policy).user(name, query));
+            case "acls" -> asked(address, client -> new AccessPages(client, authorizer).acls(query));
+            case "quotas" -> asked(address, client -> new AccessPages(client, authorizer).quotas(query));
+            case "users" -> asked(address, client -> new AccessPages(client, authorizer).users(query));
+            case "users/NAME" -> asked(address, client -> new AccessPages(client, authorizer).user(name, query));
             case "cluster" -> cluster(address);
             default -> throw Refusal.notFound("there is no such page");
         };
@@ -187,7 +204,9 @@ final class Api {
     private byte[] search(String topic, Query query, Optional<SchemaSight> schemas) throws Exception {
         MessageWindow window = MessageWindow.of(query);
         Remainder next = Remainder.parse(query.text("next"));
-        return asClient(client -> new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next))
+        Counter produces = metrics.counter(MetricName.of("requests_total", "api", "Produce"));
+        return asClient(client ->
+                        new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next, produces::sum))
                 .toBytes();
     }
 
@@ -375,17 +394,23 @@ final class Api {
     private byte[] change(Route route, Query query, Body body, Caller caller, Optional<SchemaCheck> schemas)
             throws IOException, Refusal, InterruptedException {
         if (route.kind().equals("topics/NAME/messages")) {
-            writes.require(Writes.MESSAGES);
-            return asClient(client ->
-                            new MessageSender(client, query, schemas).send(route.name(), body, clockMs.getAsLong()))
+            return asClient(client -> {
+                        MessageSender sender = new MessageSender(client, query, schemas);
+                        return actions(client)
+                                .send(route, caller, () -> sender.send(route.name(), body, clockMs.getAsLong()));
+                    })
                     .toBytes();
         }
         return asClient(client -> act(client, route, query, body, caller)).toBytes();
     }
 
+    private Actions actions(ClusterClient client) {
+        return new Actions(client, writes, registry, authorizer.policy(), declarations);
+    }
+
     private JsonObject act(ClusterClient client, Route route, Query query, Body body, Caller caller)
             throws IOException, Refusal {
-        Actions actions = new Actions(client, writes, registry, policy);
+        Actions actions = actions(client);
         if (!query.flag("apply")) {
             return actions.preview(route, body);
         }

@@ -266,11 +266,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     headers.getFirst("Sec-Fetch-Site"),
                     headers.getFirst("Sec-Fetch-Mode"),
                     headers.getFirst(Guard.OWN_HEADER)));
+            String path = exchange.getRequestURI().getRawPath();
             if (logins.isPresent()) {
+                if (path.equals(Logout.PATH)) {
+                    return Answer.json(OK, Logout.answer(exchange));
+                }
                 // Files need a login, too. So the browser asks for the password before the page is there.
                 Api unused = apiOfUser(exchange);
             }
-            String path = exchange.getRequestURI().getRawPath();
             if (LiveAnswers.isLive(exchange)) {
                 return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
             }
@@ -330,7 +333,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private Api apiOfUser(HttpExchange exchange) throws Refusal, IOException {
         String authorization = exchange.getRequestHeaders().getFirst("Authorization");
-        if (authorization == null) {
+        if (Logout.isLoggedOut(authorization)) {
             throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }
         Users<Api> users = serving().users().orElseThrow();

@@ -1,17 +1,19 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.access.OwnAuthorizer;
+import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.lag.OwnQueues;
-import io.ottla.controller.access.AccessPolicy;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The facts that the console reads from its own broker directly, and not as a client.
  *
  * @param registry empty without {@code ottla.schemas.listener}
  * @param mirrors empty if the settings name no source
- * @param policy empty without an authorizer, and if that is a plug-in
+ * @param declarations reads what the next start would add
  */
 public record OwnFacts(
         Metrics metrics,
@@ -19,4 +21,5 @@ public record OwnFacts(
         OwnQueues queues,
         Optional<OwnRegistry> registry,
         Optional<MirrorLags> mirrors,
-        Optional<AccessPolicy> policy) {}
+        OwnAuthorizer authorizer,
+        Supplier<Declarations> declarations) {}

@@ -16,6 +16,7 @@ record PageFile(String type, byte[] content) {
             Map.entry("/elements.js", SCRIPT),
             Map.entry("/words.js", SCRIPT),
             Map.entry("/requests.js", SCRIPT),
+            Map.entry("/rights.js", SCRIPT),
             Map.entry("/dialog.js", SCRIPT),
             Map.entry("/actions.js", SCRIPT),
             Map.entry("/pages.js", SCRIPT),
@@ -30,6 +31,8 @@ record PageFile(String type, byte[] content) {
             Map.entry("/search.js", SCRIPT),
             Map.entry("/grants.js", SCRIPT),
             Map.entry("/access.js", SCRIPT),
+            Map.entry("/facts.js", SCRIPT),
+            Map.entry("/sharing.js", SCRIPT),
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));

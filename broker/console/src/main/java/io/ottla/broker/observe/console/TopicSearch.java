@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -51,7 +52,8 @@ final class TopicSearch {
         this.page = new MessagePage(topicName, window, decoders);
     }
 
-    JsonObject step(Remainder next) throws IOException, Refusal, InterruptedException {
+    /** @param produces counts the requests of this broker's producers */
+    JsonObject step(Remainder next, LongSupplier produces) throws IOException, Refusal, InterruptedException {
         if (window.partition().orElse(0) >= topic.partitions().size()) {
             throw Refusal.notFound(
                     topic.name() + " has no partition " + window.partition().getAsInt());
@@ -62,7 +64,7 @@ final class TopicSearch {
         left.values().removeIf(remainder -> remainder.size() == 0);
         long offsetsBefore = offsetsLeft();
         try {
-            search(Pace.fromNow());
+            search(Pace.fromNow(produces));
         } catch (IOException | Refusal failure) {
             // A quota, retention or a new leader ends the step early. If the cause lasts, the next step reports it.
             if (offsetsLeft() == offsetsBefore) {

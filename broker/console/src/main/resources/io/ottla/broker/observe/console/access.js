@@ -26,10 +26,15 @@ const clientsOf = ({ entity }) => Object.keys(ENTITIES).filter(type => type in e
 const limitOf = (key, value) => (value === null ? h('i', { class: 'quiet' }, 'not set')
   : key.endsWith('byte_rate') ? `${bytes(Number(value))}/s` : `${value} ${QUOTA_UNITS[key] ?? ''}`)
 
-const offerToAdmin = (text, change) => (writes === 'admin' ? offer(text, change) : null)
+/** The operations on the cluster that a change of users or ACLs needs, and one of quotas. */
+const FOR_ACLS = ['ALTER', 'DESCRIBE']
+const FOR_QUOTAS = ['ALTER_CONFIGS', 'DESCRIBE_CONFIGS']
 
-/** A column with a button for each row. Left out unless these changes are switched on. */
-const offerColumn = (text, change) => (writes === 'admin' ? [['Edit', row => offerToAdmin(text, () => change(row)), 'number']] : [])
+const isAdmin = needs => writes === 'admin' && mayOnCluster(...needs)
+const offerToAdmin = (text, change, needs = FOR_ACLS) => isAdmin(needs) && offer(text, change)
+
+/** A column with a button for each row. Left out unless the user can make these changes. */
+const offerColumn = (text, change, needs = FOR_ACLS) => (isAdmin(needs) ? [['Edit', row => offer(text, () => change(row)), 'number']] : [])
 
 const aclColumns = () => [
   ['User', acl => principalLink(acl.principal)],
@@ -40,9 +45,9 @@ const aclColumns = () => [
 const aclTable = all => table([...aclColumns(), ...offerColumn('Remove', aclRemoval)], all, JSON.stringify, 'No ACL found')
 
 const quotaTable = all => table([['For', clientsOf], ['Quota', one => one.key], ['Limit on each broker', one => limitOf(one.key, one.value), 'number'],
-  ...offerColumn('Change', quotaChange)], all, one => JSON.stringify([one.entity, one.key]), 'No quota found')
+  ...offerColumn('Change', quotaChange, FOR_QUOTAS)], all, one => JSON.stringify([one.entity, one.key]), 'No quota found')
 
-const passwordsOf = user => user.mechanisms.join(', ') || quiet('none')
+const passwordsOf = user => [...user.mechanisms, ...user.plain ? ['PLAIN'] : []].join(', ') || quiet('none')
 
 const authorizerNote = ({ authorizer }) => h('p', { class: 'warning' }, {
   none: ['All users may do everything. To use ACLs, start the brokers with ', h('code', null, 'authorizer.class.name'), '.'],
@@ -50,12 +55,13 @@ const authorizerNote = ({ authorizer }) => h('p', { class: 'warning' }, {
 }[authorizer])
 
 const accessTabs = current => h('div', { class: 'tabs', role: 'navigation', 'aria-label': 'Access' }, Object.entries(ACCESS_PAGES)
+  .filter(([path]) => mayOnCluster(path === 'quotas' ? 'DESCRIBE_CONFIGS' : 'DESCRIBE'))
   .map(([path, title]) => h('a', { href: `#/access/${path}`, 'aria-current': path === current && 'page' }, title)))
 
 /** Each list needs a right of its own, so a refused one still leads to the others. */
 const accessRefusal = path => reason => [accessTabs(path), head(ACCESS_PAGES[path]), h('p', { class: 'none' }, `Hidden, since ${plain(reason)}`)]
 
-const adminNote = () => writes !== 'admin' && h('p', { class: 'quiet' },
+const adminNote = () => writes !== 'admin' && mayOnCluster('ALTER') && h('p', { class: 'quiet' },
   'To change users, ACLs and quotas here, start the broker with ', h('code', null, 'ottla.console.writes=admin'), '.')
 
 function accessList (path, action, content) {
@@ -70,13 +76,16 @@ function openUser (event) {
 
 const users = () => accessList('users', () => offerToAdmin('New user', () => passwordChange()), it => [
   h('form', { onsubmit: openUser }, field('User', { name: 'user', required: true, placeholder: 'any name, listed or not' }), h('button', null, 'What may this user do?')),
-  table([['User', one => userLink(one.name)], ['SCRAM passwords', passwordsOf], ['ACLs', one => whole.format(one.aclCount), 'number'],
-    ['Quotas', one => known(one.quotaCount, whole.format), 'number']], it.users, one => one.name, 'No user with a password, an ACL or a quota found')
+  table([['User', one => [userLink(one.name), one.superUser && quiet(' super user')]], ['Passwords', passwordsOf], ['ACLs', one => whole.format(one.aclCount), 'number'],
+    mayOnCluster('DESCRIBE_CONFIGS') && ['Quotas', one => known(one.quotaCount, whole.format), 'number']], it.users, one => one.name, 'No user with a password, an ACL or a quota found')
 ])
 
-const acls = () => accessList('acls', () => offerToAdmin('Add ACLs', () => aclCreation()), it => aclTable(it.acls))
+const acls = () => accessList('acls', () => !me.unlimited && offerToAdmin('Add ACLs', () => aclCreation()), it => [
+  h('div', null, (it.found > 0 || it.coveringCount === 0) && aclTable(it.acls)),
+  it.coveringCount > 0 && section('ACLs that cover a resource of this name, by a prefix or *', aclTable(it.covering), more(it.coveringCount - it.covering.length, ''))
+])
 
-const quotas = () => accessList('quotas', () => offerToAdmin('Set a quota', () => quotaChange({ entity: { user: null } })), it => quotaTable(it.quotas))
+const quotas = () => accessList('quotas', () => offerToAdmin('Set a quota', () => quotaChange({ entity: { user: null } }), FOR_QUOTAS), it => quotaTable(it.quotas))
 
 class User {
   wanted = { kind: 'TOPIC', resource: '', host: '' }
@@ -116,12 +125,12 @@ class User {
     return [
       accessTabs('users'),
       head(this.title, it.authorizer !== 'none' && offerToAdmin('Add ACLs', () => aclCreation(name)),
-        offerToAdmin('Set a quota', () => quotaChange({ entity: { user: isOne ? name : null } })), isOne && offerToAdmin('Set a password', () => passwordChange(name)),
-        it.mechanisms.length > 0 && offerToAdmin('Delete user', () => userDeletion(name))),
-      h('p', null, quiet('SCRAM passwords: '), passwordsOf(it)),
+        offerToAdmin('Set a quota', () => quotaChange({ entity: { user: isOne ? name : null } }), FOR_QUOTAS), isOne && offerToAdmin('Set a password', () => passwordChange(name)),
+        it.mechanisms.length > 0 && offerToAdmin('Delete user', () => userDeletion(it))),
+      h('p', null, quiet('Passwords: '), passwordsOf(it)),
       section('What may this user do?', this.showRights(it)),
       section('ACLs', aclTable(it.acls), more(it.aclCount - it.acls.length, '')),
-      section('Quotas', it.quotas ? [quotaTable(it.quotas), more(it.quotaCount - it.quotas.length, '')] : hidden())
+      it.quotas && section('Quotas', quotaTable(it.quotas), more(it.quotaCount - it.quotas.length, ''))
     ]
   }
 }

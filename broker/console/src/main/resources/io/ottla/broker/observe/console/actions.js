@@ -55,13 +55,14 @@ const topicDeletion = topic => ({
   path: `topics/${part(topic.name)}/deletion`,
   verb: 'Delete the topic',
   next: '#/topics',
+  returnsWith: ' without its messages',
   fields: () => [h('p', null, 'This deletes the topic with all its messages and settings, and the offsets that groups have in it. Stop its producers first.')],
   wish: () => ({}),
   preview: plan => [
     figures(['Topic', plan.topic], ['Partitions', whole.format(plan.partitionCount)],
       ['Messages', plan.recordCount === null ? 'unknown' : plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
-    h('div', null, plan.id === topic.id && figures([topic.tiers ? 'Local size' : 'Size', known(topic.sizeBytes, bytes)], ['Read by', readers(topic, topic)])),
-    h('p', { class: 'warning' }, 'This cannot be undone.', plan.recordCount !== 0 && ' It includes messages that arrive meanwhile.',
+    h('div', null, plan.id === topic.id && figures(sizeFigure(topic), ['Read by', readers(topic, topic)])),
+    h('p', { class: 'warning' }, plan.declared ? 'The loss of the messages cannot be undone.' : 'This cannot be undone.', plan.recordCount !== 0 && ' It includes messages that arrive meanwhile.',
       topic.tiers && ' The messages in the bucket are deleted, too.')
   ],
   outcome: done => `Deleted the topic ${done.topic}`
@@ -135,19 +136,19 @@ function effectOf (offsets) {
     ['Lag afterwards', whole.format(sum(offsets, at => at.lag))])
 }
 
-const offsetReset = group => ({
+/** @param topics those of the group that the user may read */
+const offsetReset = (group, topics) => ({
   subject: nameOf(group.name),
   path: `groups/${part(group.name)}/offsets`,
   verb: 'Reset the offsets',
   fields: () => [
-    h('p', { class: 'warning' }, group.memberCount > 0 && `The group has ${some(group.memberCount, 'member')}. Stop its consumers first.`),
     h('label', null, 'Go to', h('select', { name: 'to' },
       options({ earliest: 'the earliest record', latest: 'the end', time: 'a time', offset: 'an offset', shift: 'some records on or back' }))),
     field('Time', { name: 'time', type: 'datetime-local', step: 1, required: true }),
     field('Offset', { name: 'offset', type: 'number', min: 0, required: true }),
     field('Records (negative goes back)', { name: 'shift', type: 'number', required: true }),
-    field('Topic', { name: 'topic', list: 'topics', placeholder: 'all that the group has read' }, 'wide'),
-    suggestions('topics', [...new Set(group.positions.map(at => at.topic))]),
+    field('Topic', { name: 'topic', list: 'topics', placeholder: 'all that the group has read', required: topics.length === 0, value: group.positions.some(at => !topics.includes(at.topic)) && topics[0] }, 'wide'),
+    suggestions('topics', topics),
     field('Partition', { name: 'partition', type: 'number', min: 0, placeholder: 'all' })
   ],
   adjust: fields => ['time', 'offset', 'shift'].forEach(name => reveal(fields[name], fields.to.value === name)),

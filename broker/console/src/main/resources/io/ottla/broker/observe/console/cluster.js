@@ -34,12 +34,15 @@ function moves (it, earlier = it) {
   ]
 }
 
+const hasLoads = it => it.brokers.some(broker => broker.leads !== null)
+const maySetBrokers = () => canChange() && mayOnCluster('ALTER_CONFIGS', 'DESCRIBE_CONFIGS')
+
 const brokers = it => table([['Broker', broker => broker.id], ['Address', broker => broker.address], ['Rack', broker => broker.rack ?? quiet('none')],
   ['State', broker => h('span', { class: broker.problem ? 'state bad' : 'state good' }, broker.problem ?? 'answers')],
-  ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
-  ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
-  ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number'],
-  ...canChange() ? [['Settings', broker => offer('Change', () => settingChange(`brokers/${broker.id}`, `broker ${broker.id}`)), 'number']] : []],
+  hasLoads(it) && ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
+  hasLoads(it) && ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
+  hasLoads(it) && ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number'],
+  ...maySetBrokers() ? [['Settings', broker => offer('Change', () => settingChange(`brokers/${broker.id}`, `broker ${broker.id}`)), 'number']] : []],
 it.brokers, broker => broker.id)
 
 const controllers = it => (it.controllerProblem ? h('p', { class: 'bad' }, it.controllerProblem) : table([['Node', controller => controller.id],
@@ -58,10 +61,10 @@ const cluster = () => ({
 
   show (it) {
     return [
-      head(['Cluster ', quiet(it.cluster)], offer('Change a setting', () => settingChange('brokers/all', 'all brokers'))),
+      head(['Cluster ', quiet(it.cluster)], maySetBrokers() && offer('Change a setting', () => settingChange('brokers/all', 'all brokers'))),
       h('p', { class: 'warning' }, it.imbalance && !it.moves?.length && [it.imbalance, '. ', h('code', null, 'ottla balance'), ' shows the moves that help.']),
       brokers(it),
-      ...it.refused ? [section('Controllers, moving replicas and disk', refused(it))] : [
+      ...it.refused ? [h('p', { class: 'none' }, 'To see controllers, moving replicas and disks, you need Describe on the cluster.')] : [
         section('Moving replicas', moves(it, this.recent[0])),
         h('div', { class: 'halves' }, section('Controllers', controllers(it)), section('Disk', folders(it.folders)))]
     ]

@@ -8,6 +8,7 @@
 const REFUSED_INTERVAL_MS = 10000
 
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
+  [/^#\/topics\/([^/?]+)\?/, name => new Topic(name, new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
   [/^#\/access(?:\/users)?$/, users], [/^#\/access\/users\/(.*)$/, name => new User(name)], [/^#\/access\/acls$/, acls], [/^#\/access\/quotas$/, quotas],
@@ -15,11 +16,13 @@ const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
 
 const main = document.getElementById('main')
 let [page, following, timer] = [null, new AbortController(), 0]
+let hasEnded = false
 
 /** Says what is wrong. Screen readers do not repeat a text that stays. */
 const say = text => patch(document.getElementById('trouble'), text === '' ? [] : [document.createTextNode(text)])
 
 function draw (content) {
+  if (hasEnded) return
   const focused = document.activeElement
   patch(main, [...h('main', null, content).childNodes])
   // A row that moves to another place loses the focus.
@@ -28,8 +31,7 @@ function draw (content) {
 
 function show (answer) {
   draw(page.show(answer))
-  document.getElementById('locked').hidden = canChange()
-  document.getElementById('subjects').hidden = !hasSchemas
+  showHeader()
   say('')
 }
 
@@ -38,32 +40,51 @@ function pause () {
   following.abort()
 }
 
+/** Replaces all that the user has seen, and asks no more. Another request would make the browser ask for a password. */
+function end (content) {
+  hasEnded = true
+  pause()
+  page.leave?.()
+  announce()
+  document.querySelectorAll('dialog').forEach(dialog => dialog.close())
+  document.body.className = 'ended'
+  document.title = 'Ottla'
+  main.replaceChildren(h('div', null, content))
+}
+
+const refusalOf = reason => page.showRefusal?.(reason) ?? [head(nameOf(page.title)), h('p', null, 'You may not see this. ', quiet(plain(reason)))]
+
 /** Asks for the page anew, and shows each answer. */
 async function refresh () {
+  if (hasEnded) return
   pause()
   const { signal } = following = new AbortController()
   let againAt = Date.now() + INTERVAL_MS
   try {
     for await (const answer of follow(page.path(), signal)) {
+      await renewRights(page.resources?.(answer), signal)
       await page.add?.(answer)
+      // Dead letters name further topics.
+      if (!me.unlimited) await renewRights(page.resources?.(answer), signal)
       if (signal.aborted) return
       show(answer)
       if (document.hidden) return pause()
     }
   } catch (failure) {
+    if (failure.status === 403 || failure.status === 404) await renewRights([], signal).then(showHeader, console.error)
     if (signal.aborted) return
     console.error(failure)
+    // The browser has asked for a password, and the user gave none.
+    if (failure.status === 401) return end(loginOffer('You are not logged in'))
     say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))
     main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
-    if (failure.status === 403 && page.showRefusal) {
-      draw(page.showRefusal(failure.message))
+    if (failure.status === 403) {
+      draw(refusalOf(failure.message))
       say('')
     }
     // With logins, each such request costs the broker a login and a line in its log.
     if (failure.status === 403 || failure.status === 404) againAt += REFUSED_INTERVAL_MS
-    // The browser has asked for a password, and the user gave none. The next request would ask again.
-    if (failure.status === 401) return say(`${failure.message}. Reload the page to log in.`)
   }
   if (!signal.aborted) timer = setTimeout(refresh, Math.max(0, againAt - Date.now()))
 }
@@ -79,6 +100,7 @@ function nameIn (address) {
 }
 
 function go () {
+  if (hasEnded) return location.reload()
   const [pattern, make] = ROUTES.find(([candidate]) => candidate.test(location.hash)) ?? ROUTES[0]
   document.querySelectorAll('dialog').forEach(dialog => dialog.close())
   announce()

@@ -12,11 +12,16 @@ const announce = (...words) => document.getElementById('outcome').replaceChildre
 /** A button that opens the dialog of a change. Left out unless changes are switched on. */
 const offer = (text, change) => (canChange() ? button(text, () => new Dialog(text, change()).open()) : null)
 
+/** Says that a start will undo a removal. */
+const declaredNote = change => h('span', { class: 'warning' }, `The next start brings this back${change.returnsWith ?? ''}, since the settings `, h('code', null, 'ottla.provision.*'),
+  ' declare it. To remove it for good, take it out there on all brokers.')
+
 /**
  * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:
  * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
  * `preview` shows the broker's plan, and `outcome` says what was done. A change that ends its page names the `next` one.
  * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
+ * `returnsWith` (if any) tells how a declared thing returns after its removal.
  */
 class Dialog {
   isBusy = false
@@ -56,9 +61,12 @@ class Dialog {
     this.attempt(async () => {
       // The plan goes back as the same text. JavaScript would round its largest numbers.
       const plan = await post(this.change.path, JSON.stringify(this.change.wish(this.form.elements)))
+      const shown = JSON.parse(plan)
       // Neither the second half of a double click nor a key that is held down may confirm.
-      const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
-      this.plan.replaceChildren(...this.change.preview(JSON.parse(plan)), h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
+      const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } },
+        this.change.verb, shown.declared && ' anyway')
+      this.plan.replaceChildren(h('p', null, shown.declared && declaredNote(this.change)), ...this.change.preview(shown),
+        h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
       this.form.hidden = true
       this.plan.hidden = false
       this.plan.focus()
@@ -72,7 +80,7 @@ class Dialog {
       changedAt = Date.now()
       this.change.next && this.element.open ? goTo(this.change.next) : refresh()
       this.element.close()
-      announce(this.change.outcome(done))
+      announce(this.change.outcome(done), done.declared && ['. ', declaredNote(this.change)])
     }, 'The broker did not answer. The change may have been made: look before you try again.')
   }
 

@@ -52,7 +52,7 @@ const quiet = (...children) => h('span', { class: 'quiet' }, children)
 const section = (title, ...children) => h('section', null, h('h2', null, title), children)
 const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
 const head = (title, ...buttons) => h('div', { class: 'head' }, h('h1', null, title), h('div', { class: 'actions' }, buttons))
-const options = texts => Object.entries(texts).map(([value, text]) => h('option', { value }, text))
+const options = (texts, chosen) => Object.entries(texts).map(([value, text]) => h('option', { value, selected: value === chosen }, text))
 
 /** A longer word may break at any letter. The names of Kafka's errors are shorter. */
 const LONG_WORD = /\S{41}/
@@ -63,8 +63,9 @@ function cellOf ([name, content, kind], row) {
   return cell
 }
 
-/** A table. Each column has a heading, a function that returns a cell's content, and perhaps a class. */
-function table (columns, rows, keyOf, none = 'None') {
+/** A table. Each column has a heading, a function that returns a cell's content, and perhaps a class. False stands for no column. */
+function table (wanted, rows, keyOf, none = 'None') {
+  const columns = wanted.filter(Boolean)
   if (rows.length === 0) return h('p', { class: 'none' }, none)
   return h('div', { class: 'table' }, h('table', null,
     h('thead', null, h('tr', null, columns.map(([name, , kind]) => h('th', { scope: 'col', class: kind }, name)))),
@@ -75,6 +76,6 @@ const bar = (share, label, isHot) =>
   h('svg', { class: isHot ? 'bar hot' : 'bar', viewBox: '0 0 100 1', preserveAspectRatio: 'none', role: 'img', 'aria-label': label },
     h('rect', { width: Math.max(0, Math.min(100, 100 * share)), height: 1 }))
 
-/** Shows numbers with their names. Each is an array of a name, a value and perhaps a class. */
+/** Shows numbers with their names. Each is an array of a name, a value and perhaps a class, or false. */
 const figures = (...all) => h('dl', { class: 'figures' },
-  all.map(([name, value, kind]) => h('div', { class: kind }, h('dt', null, name), h('dd', null, value))))
+  all.filter(Boolean).map(([name, value, kind]) => h('div', { class: kind }, h('dt', null, name), h('dd', null, value))))

@@ -100,16 +100,18 @@ const passwordChange = user => ({
   outcome: done => [done.exists ? 'Changed the password of ' : 'Created the user ', userLink(done.name)]
 })
 
-const userDeletion = user => ({
+const userDeletion = ({ name: user, plain: hasPlain }) => ({
   subject: nameOf(user),
   path: `users/${part(user)}/deletion`,
   verb: 'Delete the user',
   next: '#/access/users',
+  returnsWith: ' with the declared password',
   fields: () => [h('p', null, "This deletes the user's passwords. Its ACLs and quotas stay, and so do its open connections.")],
   wish: () => ({}),
   preview: plan => [
     figures(['User', nameOf(plan.name)], ['Passwords', plan.mechanisms.join(', ')]),
-    h('p', { class: 'warning' }, 'This cannot be undone.', plan.own && ' You are logged in as this user.')
+    h('p', { class: 'warning' }, plan.declared ? 'To lock the user out now, set another password instead: a start keeps that.' : 'This cannot be undone.',
+      hasPlain && " The user can still log in by PLAIN, with the password in the brokers' settings.", plan.own && ' You are logged in as this user.')
   ],
   outcome: done => `Deleted the user ${nameOf(done.name)}`
 })

@@ -4,21 +4,22 @@
 const group = name => ({
   title: name,
   path: () => `groups/${part(name)}`,
+  resources: it => [['group', name], ...it.positions.map(at => ['topic', at.topic])],
   settings: [],
   settingsAt: 0,
 
   async add (it) {
     if (!it.deliveries || !areSettingsDue(this.settingsAt)) return
-    const { settings = [], error } = await unlessForbidden(ask(`${this.path()}/settings`), error => ({ error }))
-    Object.assign(this, { settings: settings.filter(concernsShareGroups), settingsError: error, settingsAt: Date.now() })
+    const { settings = [] } = mayOnGroup(name, 'DESCRIBE_CONFIGS') ? await unlessForbidden(ask(`${this.path()}/settings`), () => ({})) : {}
+    Object.assign(this, { settings: settings.filter(concernsShareGroups), settingsAt: Date.now() })
   },
 
   show (it) {
     const [lagName, offsetName] = it.deliveries ? ['Backlog', 'Start offset'] : ['Lag', 'Committed']
     return [
-      head([nameOf(name), ' ', quiet(`${it.type} group`)], offer('Reset offsets', () => offsetReset(it)),
-        it.type !== 'classic' && offer('Change a setting', () => settingChange(this.path(), nameOf(name))),
-        it.memberCount === 0 && offer('Delete group', () => groupDeletion(it))),
+      head([nameOf(name), ' ', quiet(`${it.type} group`)], resetOffer(it),
+        it.type !== 'classic' && mayOnGroup(name, 'ALTER_CONFIGS', 'DESCRIBE_CONFIGS') && offer('Change a setting', () => settingChange(this.path(), nameOf(name))),
+        it.memberCount === 0 && mayOnGroup(name, 'DELETE') && offer('Delete group', () => groupDeletion(it))),
       figures(['State', stateOf(it)], [lagName, lag(it)], ['Trend', trend(it)], ['Coordinator', `Broker ${it.coordinator}`]),
       stuck([it]),
       abandoned(it),
@@ -29,16 +30,22 @@ const group = name => ({
       more(it.positionCount - it.positions.length, ', which are no further behind')),
       section('Members', it.memberCount === null ? hidden() : table([['Client', member => shortened(member.client)], ['Host', hostOf, 'host'], ['Partitions', assigned],
         ['Member', member => quiet(shortened(member.id))]], it.members, member => member.id)),
-      it.deliveries ? settingsSection(this.settings, this.settingsError) : null
+      it.deliveries && mayOnGroup(name, 'DESCRIBE_CONFIGS') ? settingsSection(this.settings) : null
     ]
   }
 })
+
+function resetOffer (it) {
+  const topics = [...new Set(it.positions.map(at => at.topic))].filter(topic => mayOnTopic(topic, 'READ'))
+  if (!canChange() || !mayOnGroup(it.name, 'READ') || (it.positions.length > 0 ? topics.length === 0 : !mayOnAnyTopic('READ'))) return null
+  return it.memberCount > 0 ? h('button', { type: 'button', disabled: true }, 'Reset offsets: stop the consumers first') : offer('Reset offsets', () => offsetReset(it, topics))
+}
 
 /** Tells how to end the warning about a stopped group, also where the console may not delete it. */
 function abandoned (it) {
   const tool = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' }[it.type] ?? 'groups'
   const command = () => h('code', null, `ottla ${tool} --bootstrap-server HOST:PORT --delete --group=${nameOf(it.name) === it.name ? shellWord(it.name) : 'NAME'}`)
-  return h('p', { class: 'none' }, it.memberCount === 0 && it.lag > 0 &&
+  return h('p', { class: 'none' }, it.memberCount === 0 && it.lag > 0 && mayOnGroup(it.name, 'DELETE') &&
     ['The group has no members. If it is no longer needed, delete it', canChange() ? '.' : [': ', command()]])
 }
 

@@ -2,13 +2,13 @@
 'use strict'
 
 const ERRORS_MAX = 10
+const OWN_TOPICS_MAX = 10
 
 const topicLink = name => h('a', { href: `#/topics/${part(name)}` }, name)
 const groupLink = name => h('a', { href: `#/groups/${part(name)}` }, nameOf(name))
 const messageLink = at => h('a', { href: `#/topics/${part(at.topic)}/${at.partition}:${at.offset}` }, `${at.topic} ${at.partition}:${at.offset}`)
 
 // These say why a page lacks something.
-const refused = it => h('p', { class: 'none' }, `Hidden, since you may not describe the cluster: ${it.refused}`)
 const groupsMissing = it => h('div', null, it.groupsMissing ? h('p', { class: 'warning' }, `Groups may be missing: ${it.groupsMissing}`) : null)
 const more = (count, rest) => (count > 0 ? h('p', { class: 'none' }, `${whole.format(count)} more${rest}`) : null)
 
@@ -33,10 +33,15 @@ const answers = (all, title) => h('div', null,
 const now = () => ({
   title: 'Now',
   path: () => 'now',
+  async add (it) {
+    // A disk that hangs would hold up this request, and with it the warning.
+    if (it.refused && !it.findings.diskHanging) it.own = await ask(`topics?limit=${OWN_TOPICS_MAX}`)
+  },
   show: it => {
     if (it.refused) {
       return [conditions(it), figures(['Records in', perS(it.recordsPerS)]),
-        findings(it.findings), stuck(it.stuckGroups), section('Traffic, disk and errors', refused(it))]
+        findings(it.findings), stuck(it.stuckGroups),
+        it.own && section('Your topics', topicTable(it.own), more(it.own.found - it.own.topics.length, ' are under Topics'))]
     }
     const errors = mostFirst(it.errors)
     const left = Math.min(...it.folders.map(folder => folder.usableBytes))
@@ -112,7 +117,7 @@ function list (title, path, extra, show) {
     title,
     path: () => `${path}?${parameters(wanted)}`,
     show: it => [
-      h('div', { class: 'head' }, h('h1', null, title, ' ', quiet(whole.format(it.found))),
+      h('div', { class: 'head' }, h('h1', null, title, ' ', quiet(whole.format(it.found + (it.coveringCount ?? 0)))),
         h('form', { role: 'search', onsubmit: event => event.preventDefault() },
           h('label', null, 'Find', h('input', { name: 'find', type: 'search', placeholder: 'part of a name', oninput: change })), extra.fields(change))),
       groupsMissing(it),
@@ -125,19 +130,23 @@ function list (title, path, extra, show) {
 const topics = (search = new HotSearch('hot')) => list('Topics', 'topics', {
   values: { sort: 'rate' },
   fields: change => [
-    h('label', null, 'First', h('select', { name: 'sort', onchange: change }, options({ rate: 'busiest', size: 'largest', name: 'by name' }))),
+    h('label', null, 'First', h('select', { name: 'sort', onchange: change }, options({ rate: 'busiest', ...mayOnCluster('DESCRIBE') && { size: 'largest' }, name: 'by name' }))),
     h('label', null, h('input', { type: 'checkbox', name: 'internal', onchange: change }), 'internal'),
-    h('div', { class: 'actions' }, search.button(), offer('New topic', topicCreation))
+    h('div', { class: 'actions' }, mayOnAnyTopic('READ') && search.button(), (mayOnAnyTopic('CREATE') || mayOnCluster('CREATE')) && offer('New topic', topicCreation))
   ]
-}, it => [search.show(), table([
+}, it => [search.show(), topicTable(it)])
+
+const sizeFigure = topic => topic.sizeBytes !== null && [topic.tiers ? 'Local size' : 'Size', bytes(topic.sizeBytes)]
+
+const topicTable = it => table([
   ['Topic', topic => topicLink(topic.name)],
   ['Records', topic => (topic.recordsPerS > 0 ? perS(topic.recordsPerS) : quiet(perS(topic.recordsPerS))), 'number'],
-  ['Size', topic => [known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), topic.tiered ? quiet(' + remote') : null], 'number'],
+  mayOnCluster('DESCRIBE') && ['Size', topic => [known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), topic.tiered ? quiet(' + remote') : null], 'number'],
   ['Partitions', topic => whole.format(topic.partitionCount), 'number'],
   ['Read by', topic => readers(topic, it)]
-], it.topics, topic => topic.name)])
+], it.topics, topic => topic.name)
 
-const readers = (topic, answer) => (topic.readerCount === null ? (answer.groupsMissing ? quiet('unknown') : hidden())
+const readers = (topic, answer) => (topic.readerCount === null ? quiet(answer.groupsMissing ? 'unknown' : 'none of your groups')
   : topic.readerCount === 0 ? quiet('nobody') : h('ul', null,
   topic.readers.map(reader => h('li', null, groupLink(reader.group), ' ', lag(reader))),
   topic.readerCount > topic.readers.length ? h('li', null, quiet(`and ${topic.readerCount - topic.readers.length} more`)) : null))
@@ -168,5 +177,5 @@ const stuck = (all = []) => h('div', null, all.filter(one => one.obstacleCount >
   one.obstacleCount > one.obstacles.length && ` and ${whole.format(one.obstacleCount - one.obstacles.length)} more`,
   '. A message there, or soon after, may make them fail.')))
 
-const settingsSection = (settings, error) => section('Settings that differ from the default', error ? h('p', { class: 'warning' }, error)
-  : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : settingValue(one.name, one.value))], ['Set for', one => one.source]], settings, one => one.name))
+const settingsSection = settings => section('Settings that differ from the default',
+  table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : settingValue(one.name, one.value))], ['Set for', one => one.source]], settings, one => one.name))

@@ -26,6 +26,10 @@ const withSafeName = path => path.replace(/^(\w+\/\w+)\/(\.{0,2})(?=$|[/?])([^?]
 
 async function request (path, options) {
   const answer = await overNetwork(fetch(withSafeName(path), options))
+  if (answer.headers?.has('X-Ottla-Writes')) {
+    writes = answer.headers.get('X-Ottla-Writes')
+    hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
+  }
   if (!answer.ok) throw await failure(answer)
   return answer
 }
@@ -50,8 +54,6 @@ const unlessForbidden = (asked, otherwise) => asked.catch(failure => {
 /** Yields an answer, and then each changed one, until the broker ends the request after some seconds. */
 async function * follow (path, signal) {
   const answer = await request(`live/${path}`, { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
-  writes = answer.headers.get('X-Ottla-Writes')
-  hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let text = ''; ;) {
     const { value, done } = await overNetwork(reader.read())

@@ -23,17 +23,20 @@ const encodingOf = it => ({ ...it.schema, message: it.decoded.message })
 
 /**
  * Chooses how the key or the value is sent: by the latest version of one of the topic's subjects, by the schema of the
- * message that is being edited, or as it is typed.
+ * message that is being edited, or as it is typed. Returns the `element`, and the `sample` of the choice.
+ * @param chosen the user's choices so far, by the keys of their elements
  */
-function encodingChoice (name, subjects, edited) {
+function encodingChoice (name, subjects, edited, chosen) {
   const all = subjects.filter(({ subject }) => subject.endsWith(`-${name}`))
-    .flatMap(({ subject, messages }) => (messages.length > 1 ? messages.map(message => ({ subject, message })) : [{ subject }]))
+    .flatMap(({ subject, messages, samples }) => (messages.length > 1 ? messages : [undefined]).map((message, index) => ({ subject, message, sample: samples[index] })))
   if (isDecoded(edited?.[name])) all.push(encodingOf(edited[name]))
   const texts = Object.fromEntries(all.map(one =>
     [encodingQuery(name, one), [`JSON for ${nameOf(one.subject)}`, one.version && `version ${one.version}`, one.message].filter(Boolean).join(', ')]))
   // Other choices make another element, which begins with the first of them.
-  return h('span', { 'data-key': `${name} ${Object.keys(texts)}`, hidden: all.length === 0 },
+  const key = `${name} ${Object.keys(texts)}`
+  const element = h('span', { 'data-key': key, hidden: all.length === 0, onchange: event => { chosen[key] = event.target.value } },
     choice(`The ${name} is`, `${name}Encoding`, { ...texts, '': 'text without a schema' }))
+  return { element, sample: all.find(one => !(key in chosen) || encodingQuery(name, one) === chosen[key])?.sample ?? '' }
 }
 
 /** True if the form can hold each byte of a message. In a header's name, U+FFFD may stand for bytes that are not UTF-8. */

@@ -24,7 +24,7 @@ const schemaNote = it => namesSchema(it) && h('span', { class: 'origin' },
 const subjects = () => list('Subjects', 'subjects', {
   values: {},
   fields: change => [h('label', null, h('input', { type: 'checkbox', name: 'deleted', onchange: change }), 'deleted'),
-    offer('Register a schema', () => schemaRegistration(''))]
+    mayOnAnyTopic('WRITE') && offer('Register a schema', () => schemaRegistration(''))]
 }, it => table([
   ['Subject', one => [subjectLink(one.name), deletedMark(one)]], ['Topic', topicOf], ['Type', one => shortened(one.type)],
   ['Versions', versionsOf, 'number'], ['References', one => (one.referenceCount > 0 ? whole.format(one.referenceCount) : quiet('0')), 'number'],
@@ -81,7 +81,39 @@ const schemaRegistration = (name, basis) => ({
   outcome: done => ['Registered ', versionLink(done), ` with the id ${done.id}`]
 })
 
+const LEVELS = {
+  BACKWARD: 'Consumers with a new version can read records of the last one.',
+  BACKWARD_TRANSITIVE: 'Consumers with a new version can read records of all earlier ones.',
+  FORWARD: 'Consumers with the last version can read records of a new one.',
+  FORWARD_TRANSITIVE: 'Consumers with any earlier version can read records of a new one.',
+  FULL: "A new version and the last one can read each other's records.",
+  FULL_TRANSITIVE: "A new version and all earlier ones can read each other's records.",
+  NONE: 'Any new version is accepted, even one at which consumers fail.'
+}
+const DEFAULT_LEVEL = "the registry's default"
+
+/** May break after the underscore. */
+const levelName = level => level.split(/(?<=_)/).map(word => [word, h('wbr')])
+
+const levelChange = subject => ({
+  subject: nameOf(subject.name),
+  path: `${subjectPath(subject.name)}/level`,
+  verb: 'Change the level',
+  fields: () => [choice('Compatibility', 'level', { ...Object.fromEntries(Object.keys(LEVELS).map(name => [name, name])), '': DEFAULT_LEVEL }, subject.level)],
+  wish: ({ level }) => ({ level: level.value || null }),
+  preview: plan => [
+    figures(['Now', levelName(plan.before)], ['Afterwards', levelName(plan.level ?? DEFAULT_LEVEL)]),
+    h('p', { class: plan.level === 'NONE' && 'warning' }, LEVELS[plan.level], ' Versions that exist are not checked again.')
+  ],
+  outcome: done => `Set the level of ${nameOf(subject.name)} to ${done.level ?? DEFAULT_LEVEL}`
+})
+
+/** The topic whose ACLs hold for a subject: its own, or else the subject's name without the context. */
+const aclTopicOf = subject => subject.topic ?? subject.name.replace(/^:\.[^:]*:/, '')
+
 class Subject {
+  resources = it => [['topic', aclTopicOf(it)]]
+
   /** @param wanted the number of the version to show; the latest if there is none */
   constructor (name, wanted) {
     Object.assign(this, { name, wanted, title: nameOf(name), path: () => subjectPath(name), other: undefined, loaded: '' })
@@ -129,8 +161,10 @@ class Subject {
 
   show (it) {
     return [
-      head([this.title, deletedMark(it)], offer('New version', () => schemaRegistration(this.name, this.shown))),
-      figures(['Topic', topicOf(it)], ['Type', shortened(it.type)], ['Versions', versionsOf(it)], ['Level', it.level], ['Mode', it.mode]),
+      head([this.title, deletedMark(it)],
+        it.mode === 'READWRITE' && mayOnTopic(aclTopicOf(it), 'WRITE') && offer('New version', () => schemaRegistration(this.name, this.shown)),
+        !it.mode.startsWith('READONLY') && mayOnTopic(aclTopicOf(it), 'ALTER_CONFIGS') && offer('Set the level', () => levelChange(it))),
+      figures(['Topic', topicOf(it)], ['Type', shortened(it.type)], ['Versions', versionsOf(it)], ['Level', levelName(it.level)], ['Mode', it.mode]),
       h('div', { class: 'halves' }, this.showVersion(), this.showDifferences(it)),
       section('Versions', table([
         ['Version', one => [versionLink({ subject: this.name, ...one }, `Version ${one.version}`), deletedMark(one)]],

@@ -14,8 +14,12 @@ const HOT_FACTOR = 3
 const NEEDS_SCHEMA = 409
 
 const placeOf = message => `${message.partition}:${message.offset}`
-const canSend = () => writes !== 'none'
-const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
+const canSendTo = topic => writes !== 'none' && mayOnTopic(topic, 'WRITE')
+
+/** The record of a letter without a copy is read from its topic. */
+const canSendBack = ({ deadLetterOf: source, key, value }) => source && canSendTo(source.topic) && (key !== null || value !== null || mayOnTopic(source.topic, 'READ'))
+
+const choices = (all, text, chosen) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition, selected: String(it.partition) === chosen }, it.partition))]
 
 function preview ({ value, deadLetterOf }, view) {
   if (value === null && deadLetterOf) return h('i', { class: 'quiet' }, `dead letter of ${deadLetterOf.topic} ${placeOf(deadLetterOf)}`)
@@ -35,16 +39,16 @@ function skewOf (partitions) {
 
 /** The offsets of each partition in the bucket and on the disk. Empty if the topic is not tiered. */
 function tiers (it) {
+  const seesSizes = it.sizeBytes !== null
   const range = (first, last) => (first === null || last === null || last < first ? quiet('–') : `${whole.format(first)} to ${whole.format(last)}`)
-  const ofLeader = show => row => (row.remote ? show(row.remote) : row.sizeBytes === null ? hidden()
-    : quiet(row.leader < 0 ? 'no leader' : `see broker ${row.leader}`))
+  const ofLeader = show => row => (row.remote ? show(row.remote) : quiet(row.leader < 0 ? 'no leader' : `see broker ${row.leader}`))
   const uploads = ({ problem, waitingBytes, waitingMs }) => (problem ? h('span', { class: 'warning' }, plain(problem))
     : waitingBytes > 0 ? `${bytes(waitingBytes)} waiting for ${span(waitingMs)}` : quiet('none waiting'))
   return h('div', null, it.tiers ? section('Tiers', table([
     ['Partition', row => row.partition, 'number'],
-    ['Remote offsets', row => range(row.startOffset, row.lastRemoteOffset)], ['Remote size', ofLeader(remote => bytes(remote.sizeBytes)), 'number'],
-    ['Local offsets', row => range(row.localStartOffset, row.endOffset - 1)], ['Local size', row => known(row.sizeBytes, bytes), 'number'],
-    ['Uploads', ofLeader(uploads)]
+    ['Remote offsets', row => range(row.startOffset, row.lastRemoteOffset)], seesSizes && ['Remote size', ofLeader(remote => bytes(remote.sizeBytes)), 'number'],
+    ['Local offsets', row => range(row.localStartOffset, row.endOffset - 1)], seesSizes && ['Local size', row => known(row.sizeBytes, bytes), 'number'],
+    seesSizes && ['Uploads', ofLeader(uploads)]
   ], it.tiers.map((row, index) => ({ ...it.partitions[index], ...row })), row => row.partition)) : null)
 }
 
@@ -62,18 +66,26 @@ function mirror ({ mirror: it, partitionCount }) {
 }
 
 class Topic {
-  wanted = { partition: '', from: 'newest', at: '', find: '', where: '', follow: true }
   encodings = []
+  chosenEncodings = {}
+  facts = {}
 
   /** The search through the whole topic, whose matches take the place of the messages. Null if there is none. */
   scan = null
 
-  constructor (name) {
+  /** @param link the query of a link to a search */
+  constructor (name, link = new URLSearchParams()) {
     const address = `topics/${part(name)}`
     Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0, notice: '' })
     this.search = new HotSearch(`${address}/hot`)
     this.views = viewsOf(name)
+    this.wanted = { ...wantedIn(link), follow: true }
+    this.isScanDue = link.has('all')
   }
+
+  resources = () => [this.title, ...this.found?.messages.flatMap(message => message.deadLetterOf?.topic ?? []) ?? []].map(name => ['topic', name])
+  may = (...operations) => mayOnTopic(this.title, ...operations)
+  canSend = () => canSendTo(this.title) && !this.latest.internal && !this.latest.mirror
 
   /** Asks for the settings now and then, and for messages if there may be new ones. */
   async add (it) {
@@ -87,15 +99,15 @@ class Topic {
     if (String(it.subjects ?? []) !== String(this.subjects)) this.settingsAt = 0
     this.subjects = it.subjects ?? []
     if (areSettingsDue(this.settingsAt)) {
-      if (hasSchemas && canSend()) this.encodings = (await ask(`${this.address}/encodings`)).encodings
-      const answer = await unlessForbidden(ask(`${this.address}/settings?id=${this.id}`), error => ({ error }))
-      Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
+      if (hasSchemas && this.canSend()) this.encodings = (await ask(`${this.address}/encodings`)).encodings
+      Object.assign(this, { facts: await factsOf(this.title, this.id), settingsAt: Date.now() })
     }
     // A change may have deleted the messages that are shown.
     if (this.changedAt !== changedAt) {
       this.leave()
       Object.assign(this, { changedAt, found: null })
     }
+    if (this.isScanDue && page === this && this.may('READ')) this.searchAll()
     if (this.scan) return
     // New messages would push one that is being read out of sight.
     const isReading = () => main.querySelector('.message[open]') !== null
@@ -129,6 +141,7 @@ class Topic {
 
   /** A wrong condition, or the lack of a right, leaves the rest of the page as it is. */
   messages (query) {
+    if (!this.may('READ')) return { messages: [], problems: ['You may not read the messages of this topic.'], older: [], refused: true }
     return ask(`${this.address}/messages?${query}`).catch(failure => {
       if (failure.status !== 400 && failure.status !== 403) throw failure
       return { messages: [], problems: [failure.message], older: [], refused: failure.message }
@@ -137,13 +150,24 @@ class Topic {
 
   searchAll = () => {
     this.leave()
-    Object.assign(this, { before: [], wishes: this.wishes + 1, notice: '' })
+    Object.assign(this, { before: [], wishes: this.wishes + 1, notice: '', isScanDue: false })
     this.found = this.scan = new TopicSearch(`${this.address}/search?${this.query()}`, this.redraw)
+    this.showInAddress()
     this.scan.run()
   }
 
+  showInAddress () {
+    if (page === this) history.replaceState(null, '', `#/${this.address}?${linkQuery(this.wanted, this.scan !== null)}`.replace(/\?$/, ''))
+  }
+
+  /** Shows the notice that a task returns, or its failure. */
+  async tell (task) {
+    this.notice = await task.catch(failure => h('span', { class: 'warning' }, plain(reasonOf(failure))))
+    this.redraw()
+  }
+
   /** Shows a change of the page's own state, without asking the broker. */
-  redraw = () => { this.found && draw(this.show(this.latest)) }
+  redraw = () => { page === this && this.found && draw(this.show(this.latest)) }
 
   /** Ends the search through the whole topic. */
   leave () {
@@ -154,6 +178,7 @@ class Topic {
   look (before) {
     this.leave()
     Object.assign(this, { before, found: null, wishes: this.wishes + 1 })
+    this.showInAddress()
     refresh()
   }
 
@@ -165,6 +190,7 @@ class Topic {
 
   choose (partition) {
     const select = main.querySelector('[name=partition]')
+    if (!select) return
     select.value = select.value === String(partition) ? '' : partition
     this.change({ target: select })
   }
@@ -209,10 +235,14 @@ class Topic {
     fields.value.focus()
   }
 
+  readWhole = async message => {
+    const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
+    return answer.messages.find(one => one.offset === message.offset)
+  }
+
   async showAll (message) {
     try {
-      const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
-      const found = answer.messages.find(one => one.offset === message.offset)
+      const found = await this.readWhole(message)
       if (found) this.complete.set(placeOf(message), found)
       this.notice = found ? '' : `Message ${placeOf(message)} can no longer be read`
     } catch (failure) {
@@ -257,32 +287,38 @@ class Topic {
       message.deadLetterOf && h('p', null, 'By its headers, this is the dead letter of ', messageLink(message.deadLetterOf)),
       h('p', { class: 'none' }, isPart && !hasMore && 'The console shows only a part of this message. A consumer can read all of it.'),
       h('p', { class: 'actions' },
-        canSend() && message.deadLetterOf && button('Send back', () => this.back(message)),
+        canSendBack(message) && button('Send back', () => this.back(message)),
         hasMore ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
-        canSend() && button('Send again', () => this.again(message)), canSend() && canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
+        this.canSend() && button('Send again', () => this.again(message)), this.canSend() && canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
   }
 
   showFilter (it) {
-    const { wanted, change } = this
+    const { wanted, change, found: { messages } } = this
     return h('form', { role: 'search', onsubmit: event => event.preventDefault() },
-      h('label', null, 'Find', h('input', { name: 'find', type: 'search', placeholder: 'text in messages', onchange: change })),
-      field('Where', { name: 'where', placeholder: 'value.customer.id = 17', onchange: change }),
-      h('label', null, 'Partition', h('select', { name: 'partition', onchange: change }, choices(it.partitions, 'all'))),
-      h('label', null, 'From', h('select', { name: 'from', onchange: change }, options({ newest: 'the newest', time: 'a time', offset: 'an offset' }))),
+      h('label', null, 'Find', h('input', { name: 'find', value: wanted.find, type: 'search', placeholder: 'text in messages', onchange: change })),
+      field('Where', { name: 'where', value: wanted.where, placeholder: 'value.customer.id = 17', onchange: change }),
+      h('label', null, 'Partition', h('select', { name: 'partition', onchange: change }, choices(it.partitions, 'all', wanted.partition))),
+      h('label', null, 'From', h('select', { name: 'from', onchange: change }, options({ newest: 'the newest', time: 'a time', offset: 'an offset' }, wanted.from))),
       h('label', { 'data-key': wanted.from }, {
         newest: [h('input', { name: 'follow', type: 'checkbox', checked: wanted.follow, onchange: change }), 'follow'],
-        time: ['Time', h('input', { name: 'at', type: 'datetime-local', step: 1, onchange: change })],
-        offset: ['Offset', h('input', { name: 'at', type: 'number', min: 0, onchange: change })]
+        time: ['Time', h('input', { name: 'at', type: 'datetime-local', value: wanted.at, step: 1, onchange: change })],
+        offset: ['Offset', h('input', { name: 'at', type: 'number', value: wanted.at, min: 0, onchange: change })]
       }[wanted.from]),
-      button('Search the whole topic', this.searchAll))
+      h('div', { class: 'actions' }, button('Search the whole topic', this.searchAll), button('Copy link', () => this.tell(copyLink())),
+        messages.length > 0 && button(`Save ${some(messages.length, 'message')}`, () => this.tell(saveMessages(this.title, messages, this.readWhole)))))
   }
 
   showSending (it) {
     const details = document.getElementById('sending').content.firstElementChild.cloneNode(true)
-    const { to, key, value } = details.querySelector('form').elements
+    const { to, hasKey, key, value } = details.querySelector('form').elements
     details.querySelector('form').onsubmit = this.send
     choices(it.partitions, 'by key').flat().forEach(choice => to.append(choice))
-    details.querySelector('.encodings').append(...['key', 'value'].map(name => encodingChoice(name, this.encodings, this.edited)))
+    const [ofKey, ofValue] = ['key', 'value'].map(name => encodingChoice(name, this.encodings, this.edited, this.chosenEncodings))
+    Object.assign(details.querySelector('.encodings'), { onchange: this.redraw }).append(ofKey.element, ofValue.element)
+    // A field shows its default only until the user types.
+    key.defaultValue = inOneLine(ofKey.sample)
+    hasKey.defaultChecked = ofKey.sample !== ''
+    value.defaultValue = plain(laidOut(ofValue.sample))
     key.oninput = event => { event.target.form.elements.hasKey.checked = true }
     value.oninput = event => { event.target.form.elements.tombstone.checked = false }
     return details
@@ -290,14 +326,14 @@ class Topic {
 
   showPartitions (it) {
     // Without traffic, the sizes show which partition gets more than its share.
-    const weight = one => (it.recordsPerS > 0 ? one.recordsPerS : one.sizeBytes)
+    const weight = one => (it.recordsPerS > 0 ? one.recordsPerS : one.sizeBytes ?? (recordsIn(one, this.facts) || 0))
     const most = Math.max(highestOf(it.partitions.map(weight)), Number.MIN_VALUE)
     const { hot, share } = skewOf(it.partitions)
     const ailing = it.partitions.filter(one => one.leader < 0 || one.inSync.length < one.replicas.length)
     const names = hot.length > 3 ? `${hot.length} partitions` : `${hot.length === 1 ? 'Partition' : 'Partitions'} ${hot.map(one => one.partition).join(', ')}`
     return section('Partitions',
       hot.length === 0 ? null : h('p', { class: 'warning' }, `${names}: ${share}`),
-      it.partitions.length === 1 ? null : h('div', { class: it.partitions.length > 50 ? 'columns many' : 'columns' }, it.partitions.map(one => {
+      it.partitions.length === 1 ? null : h('div', { class: it.partitions.length > 50 ? 'columns many' : 'columns', hidden: most === Number.MIN_VALUE }, it.partitions.map(one => {
         const size = one.sizeBytes === null ? '' : `, ${bytes(one.sizeBytes)}`
         const text = `Partition ${one.partition}: ${perS(one.recordsPerS)}${size}`
         return h('button', { type: 'button', class: hot.includes(one) ? 'hot' : null, title: text, 'aria-label': text,
@@ -307,26 +343,38 @@ class Topic {
       h('details', null, h('summary', { class: ailing.length > 0 ? 'warning' : null }, ailing.length > 0
         ? `${some(ailing.length, 'partition')} without a leader, or with a replica that is missing or behind`
         : `${some(it.partitions.length, 'partition')}, all replicas in sync`),
-      table([['Partition', one => one.partition], ['Records', one => perS(one.recordsPerS), 'number'], ['Size', one => known(one.sizeBytes, bytes), 'number'],
+      table([['Partition', one => one.partition], ['Records', one => perS(one.recordsPerS), 'number'], it.sizeBytes !== null && ['Size', one => known(one.sizeBytes, bytes), 'number'],
         ['End offset', one => (one.endOffset < 0 ? quiet('unknown') : whole.format(one.endOffset)), 'number'],
         ['Leader', one => (one.leader < 0 ? h('span', { class: 'bad' }, 'none') : one.leader), 'number'],
         ['In sync', one => `${one.inSync.length} of ${one.replicas.length}`, 'number']], it.partitions, one => one.partition)))
   }
 
-  show (it) {
-    const { found, before } = this
+  offers (it) {
+    const isOrdinary = !it.internal && !this.title.startsWith('__') && this.title !== '_schemas'
+    const mayDelete = isOrdinary && this.may('DELETE') && !isProtected(this.facts)
     return [
-      head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title)),
-        !it.internal && !it.mirror && [hasSchemas && offer('Register a schema', () => schemaRegistration(`${this.title}-value`)),
-          offer('Add partitions', () => topicGrowth(it)), offer('Empty topic', () => topicEmptying(it))],
-        !it.internal && offer('Delete topic', () => topicDeletion(it))),
-      figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)],
+      this.may('READ') && this.search.button(),
+      this.may('ALTER_CONFIGS', 'DESCRIBE_CONFIGS') && offer('Change a setting', () => settingChange(this.address, this.title)),
+      isOrdinary && !it.mirror && [
+        hasSchemas && this.may('WRITE') && offer('Register a schema', () => schemaRegistration(`${this.title}-value`)),
+        this.may('ALTER') && offer('Add partitions', () => topicGrowth(it)),
+        mayDelete && policiesOf(this.facts).includes('delete') && offer('Empty topic', () => topicEmptying(it))],
+      mayDelete && offer('Delete topic', () => topicDeletion(it))
+    ]
+  }
+
+  show (it) {
+    const { found, before, facts } = this
+    return [
+      head(this.title, this.offers(it)),
+      figures(['Records', recordCount(it, facts)], ['Records in', perS(it.recordsPerS)], sizeFigure(it),
+        facts.retention && ['Retention', retentionOf(facts)], ['Read by', readers(it, it)],
         ...(it.subjects?.length > 0 ? [['Subjects', h('ul', null, it.subjects.map(name => h('li', null, subjectLink(name))))]] : [])),
       groupsMissing(it),
       this.search.show(),
       mirror(it),
       this.showPartitions(it),
-      section('Messages', this.showFilter(it), viewChoice(this.views), it.internal || it.mirror || !canSend() ? null : this.showSending(it),
+      section('Messages', this.may('READ') && [this.showFilter(it), viewChoice(this.views)], this.canSend() && this.showSending(it),
         h('p', { role: 'status' }, this.notice),
         h('div', null, this.scan?.show()),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
@@ -338,7 +386,8 @@ class Topic {
           found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
           before.length > 0 || this.scan ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
       tiers(it),
-      settingsSection(this.settings, this.settingsError)
+      topicUsers(this.title, facts),
+      facts.settings && settingsSection(facts.settings)
     ]
   }
 }
@@ -350,6 +399,9 @@ class Message extends Topic {
     this.place = { partition: Number(partition), offset: Number(offset) }
     this.wanted.follow = false
   }
+
+  /** The address of this page has no search. */
+  showInAddress () {}
 
   read () {
     return this.messages(parameters({ id: this.id, ...this.place, limit: 1 }))
@@ -366,7 +418,7 @@ class Message extends Topic {
         found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),
       h('div', { class: 'messages' }, message && this.showMessage(this.complete.get(placeOf(message)) ?? message, true)),
       h('p', null, message && ['Next: ', messageLink({ ...place, topic: this.title, offset: message.offset + 1 })]),
-      it.internal || !canSend() ? null : this.showSending(it)
+      this.canSend() && this.showSending(it)
     ]
   }
 }

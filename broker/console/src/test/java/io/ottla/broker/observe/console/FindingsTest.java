@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.observe.console.access.OwnAuthorizer;
+import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.status.Level;
@@ -138,7 +141,8 @@ class FindingsTest {
                         new OwnQueues(Optional::empty),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()),
+                        new OwnAuthorizer(Authorizer.NONE, "", Optional.empty(), Set.of()),
+                        () -> Declarations.NONE),
                 Writes.NONE,
                 neverRun -> {},
                 () -> 0);

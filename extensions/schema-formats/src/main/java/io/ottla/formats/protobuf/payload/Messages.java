@@ -25,9 +25,7 @@ public final class Messages {
     /** @param name with or without the package; empty for the first message */
     public static Written write(FileDescriptor file, Layouts layouts, Count count, Optional<String> name, String json)
             throws UnencodableException {
-        Descriptor type = withNested(file.getMessageTypes())
-                .filter(message -> name.isEmpty() || hasName(message, name.get()))
-                .findFirst()
+        Descriptor type = find(file, name)
                 .orElseThrow(() -> new UnencodableException("the schema has no message"
                         + name.map(wanted -> " " + Printing.quoted(wanted) + "; it has "
                                         + Given.listed(namesIn(file).stream()))
@@ -44,6 +42,16 @@ public final class Messages {
                         : Optional.of(
                                 type.getFullName()
                                         + " follows a map, and clients differ in how they count such a message. Its index follows the registry's text, as in Java's clients. Declare nested messages before the maps."));
+    }
+
+    public static Optional<String> sampleOf(FileDescriptor file, Optional<String> name) {
+        return find(file, name).flatMap(MessageSample::of);
+    }
+
+    private static Optional<Descriptor> find(FileDescriptor file, Optional<String> name) {
+        return withNested(file.getMessageTypes())
+                .filter(message -> name.isEmpty() || hasName(message, name.get()))
+                .findFirst();
     }
 
     private static boolean hasName(Descriptor message, String name) {

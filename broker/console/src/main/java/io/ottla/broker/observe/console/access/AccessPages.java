@@ -7,7 +7,6 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
-import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ScramMechanism;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,12 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Renders the answers about ACLs, users and quotas. Each list is cut off, and has its full number beside it.
- *
- * @param policy empty without an authorizer, and if that is a plug-in
- */
-public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
+/** Renders the answers about ACLs, users and quotas. Each list is cut off, and has its full number beside it. */
+public record AccessPages(ClusterClient client, OwnAuthorizer node) {
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1_000;
 
@@ -48,13 +44,31 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
     /** @param authorizer {@code standard}, {@code plug-in} or {@code none} */
     private record Rules(String authorizer, List<Acl> acls) {}
 
+    /** The ACLs that contain the text, and those that cover it as a name. A script may delete the first, so they stay apart. */
     public JsonObject acls(Query query) throws IOException, Refusal {
         Rules rules = rules();
         List<Acl> found = found(rules.acls(), query, acl -> Stream.of(acl.principal(), acl.resourceName()));
+        Set<Acl> listed = new HashSet<>(found);
+        List<Acl> covering = rules.acls().stream()
+                .filter(acl -> !listed.contains(acl) && Scope.covers(acl, query.text("find")))
+                .toList();
         return new JsonObject()
                 .put("authorizer", rules.authorizer())
                 .put("found", found.size())
-                .put("acls", first(found, query), AclJson::of);
+                .put("acls", first(found, query), AclJson::of)
+                .put("coveringCount", covering.size())
+                .put("covering", first(covering, query), AclJson::of);
+    }
+
+    /** The users who may read or write a topic. Only the built-in authorizer tells them. */
+    public JsonObject ofTopic(String topic, Query query) throws IOException, Refusal {
+        Rules rules = rules();
+        JsonObject page = new JsonObject().put("authorizer", rules.authorizer());
+        if (node.policy().isEmpty()) {
+            return page;
+        }
+        List<JsonObject> rows = new TopicUsers(node.policy().get(), rules.acls(), topic).rows();
+        return page.put("found", rows.size()).put("users", first(rows, query), row -> row);
     }
 
     public JsonObject quotas(Query query) throws IOException, Refusal {
@@ -63,17 +77,18 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
         return new JsonObject().put("found", found.size()).put("quotas", first(found, query), Quota::toJson);
     }
 
-    /** The users that have a password of SCRAM, an ACL or a quota. */
+    /** The super users, and the users that have a password, an ACL or a quota. */
     public JsonObject users(Query query) throws IOException, Refusal {
         Map<String, Set<ScramMechanism>> passwords = passwords();
         Rules rules = rules();
-        Map<String, Long> aclCounts = counts(rules.acls().stream()
-                .map(Acl::principal)
-                .filter(principal -> principal.startsWith(Permissions.USER_PREFIX))
-                .map(principal -> principal.substring(Permissions.USER_PREFIX.length())));
+        Map<String, Long> aclCounts = counts(userNames(rules.acls().stream().map(Acl::principal)));
         Reply<List<Quota>> quotas = allQuotas();
         Map<String, Long> quotaCounts = counts(quotas.value().stream().flatMap(quota -> quota.user().stream()));
         Set<String> names = new TreeSet<>(passwords.keySet());
+        Set<String> superUsers = userNames(node.policy().stream().flatMap(policy -> policy.superUsers().stream()))
+                .collect(Collectors.toSet());
+        names.addAll(superUsers);
+        names.addAll(node.plainUsers());
         names.addAll(aclCounts.keySet());
         names.addAll(quotaCounts.keySet());
         List<String> found = found(names, query, Stream::of);
@@ -85,12 +100,21 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
                         first(found, query),
                         name -> summary(name, passwords)
                                 .putKnown("aclCount", aclCounts.getOrDefault(name, 0L))
-                                .putKnown("quotaCount", quotas.isOk() ? quotaCounts.getOrDefault(name, 0L) : -1));
+                                .putKnown("quotaCount", quotas.isOk() ? quotaCounts.getOrDefault(name, 0L) : -1)
+                                .put("superUser", superUsers.contains(name))
+                                .put("plain", node.plainUsers().contains(name)));
+    }
+
+    private static Stream<String> userNames(Stream<String> principals) {
+        return principals
+                .filter(principal -> principal.startsWith(Permissions.USER_PREFIX))
+                .map(principal -> principal.substring(Permissions.USER_PREFIX.length()));
     }
 
     /** Any name has an answer, since the brokers keep no list of the users with certificates or tokens. */
     public JsonObject user(String name, Query query) throws IOException, Refusal {
-        JsonObject page = summary(name, passwords());
+        JsonObject page =
+                summary(name, passwords()).put("plain", node.plainUsers().contains(name));
         Rules rules = rules();
         List<Acl> own = rules.acls().stream()
                 .filter(acl -> Permissions.concerns(acl, name))
@@ -98,9 +122,9 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
         page.put("authorizer", rules.authorizer())
                 .put("aclCount", own.size())
                 .put("acls", first(own, query), AclJson::of);
-        if (policy.isPresent()) {
+        if (node.policy().isPresent()) {
             String host = query.text("host").isEmpty() ? Acl.WILDCARD : query.text("host");
-            putRights(page, new Permissions(policy.get(), rules.acls(), name, host), query);
+            putRights(page, new Permissions(node.policy().get(), rules.acls(), name, host), query);
         }
         Reply<List<Quota>> quotas = allQuotas();
         List<Quota> limits =
@@ -132,7 +156,7 @@ public record AccessPages(ClusterClient client, Optional<AccessPolicy> policy) {
         }
         List<Acl> acls = Refusal.check(reply.isForbidden() ? "ACLs need Describe on the cluster" : "ACLs", reply);
         return new Rules(
-                policy.isPresent() ? "standard" : "plug-in",
+                node.policy().isPresent() ? "standard" : "plug-in",
                 acls.stream().distinct().sorted(ORDER).toList());
     }
 

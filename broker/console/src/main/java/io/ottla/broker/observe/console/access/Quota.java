@@ -47,7 +47,7 @@ public record Quota(Entity entity, String key, Optional<Double> limit) {
     }
 
     /** Empty if the quota names no user. */
-    Optional<String> user() {
+    public Optional<String> user() {
         return entity.parts().stream()
                 .filter(part -> part.type().equals(Part.USER))
                 .findFirst()

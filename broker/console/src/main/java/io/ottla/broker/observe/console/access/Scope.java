@@ -37,6 +37,13 @@ record Scope(ResourceKind kind, String name, boolean isPrefix) {
         return new Scope(kind, kind == ResourceKind.CLUSTER ? ResourceKind.CLUSTER_NAME : Acl.WILDCARD, false);
     }
 
+    /** Tells if an ACL holds for the resource of its kind that has this name. */
+    static boolean covers(Acl acl, String name) {
+        return acl.patternType() == Acl.PREFIXED
+                ? name.startsWith(acl.resourceName())
+                : acl.resourceName().equals(name) || acl.resourceName().equals(Acl.WILDCARD);
+    }
+
     private boolean isAll() {
         return !isPrefix && name.equals(Acl.WILDCARD);
     }

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements Action {
     private record Edit(List<Acl> added, List<Acl> removed) {
         static Edit in(Fields fields) throws Refusal {
-            fields.allow("add", "remove", "warnings", Actions.APPLIED);
+            fields.allow("add", "remove", "warnings", Actions.APPLIED, Actions.DECLARED);
             Edit edit = new Edit(aclsIn(fields, "add"), aclsIn(fields, "remove"));
             if (edit.added.isEmpty() && edit.removed.isEmpty()) {
                 throw Refusal.wrong("add or remove must have at least one ACL");
@@ -68,6 +69,13 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
         }
         return edit.toJson()
                 .putTexts("warnings", policy.isPresent() ? warnings(edit, present, policy.get()) : List.of());
+    }
+
+    @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) throws Refusal {
+        return Edit.in(wish).removed().stream()
+                .map(Acl::withCanonicalHost)
+                .anyMatch(declared.get().acls()::contains);
     }
 
     @Override

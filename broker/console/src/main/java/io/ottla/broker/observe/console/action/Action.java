@@ -4,6 +4,7 @@ import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.util.function.Supplier;
 
 /** A change of the cluster, in two steps. Each HTTP request has its own action. */
 interface Action {
@@ -12,6 +13,11 @@ interface Action {
 
     /** Carries a plan out, and returns what was done. */
     JsonObject apply(Fields plan) throws IOException, Refusal;
+
+    /** Tells if the next start brings back something that this wish or plan removes. */
+    default boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) throws Refusal {
+        return false;
+    }
 
     /** The lowest level that allows this change. */
     default Writes level() {

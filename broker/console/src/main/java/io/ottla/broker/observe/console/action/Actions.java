@@ -18,20 +18,58 @@ import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds the action for a POST, runs it as the client's user, and logs each change. */
 public record Actions(
-        ClusterClient client, Writes writes, Optional<OwnRegistry> registry, Optional<AccessPolicy> policy) {
+        ClusterClient client,
+        Writes writes,
+        Optional<OwnRegistry> registry,
+        Optional<AccessPolicy> policy,
+        Supplier<Declarations> declarations) {
     private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
     private static final int LOGGED_CHARS_MAX = 4_000;
 
     /** The field of each answer that tells a change from a preview. */
     static final String APPLIED = "applied";
 
+    /** The field of an answer whose removal lasts only until the next start. */
+    static final String DECLARED = "declared";
+
+    /** Sends a message, and returns its place. */
+    @FunctionalInterface
+    public interface Sending {
+        JsonObject send() throws IOException, Refusal;
+    }
+
     public JsonObject preview(Route route, Body wish) throws IOException, Refusal {
-        return at(route).preview(Fields.of(wish)).put(APPLIED, false);
+        Action action = at(route);
+        Fields fields = Fields.of(wish);
+        return marked(action.preview(fields), action, fields).put(APPLIED, false);
+    }
+
+    private JsonObject marked(JsonObject answer, Action action, Fields fields) throws Refusal {
+        return action.isUndoneBy(declarations, fields) ? answer.put(DECLARED, true) : answer;
+    }
+
+    /** Sends a message, with a line in the audit log. A refusal's text stays out of it, since that may quote the message. */
+    public JsonObject send(Route route, Caller caller, Sending sending) throws IOException, Refusal {
+        writes.require(Writes.MESSAGES);
+        try {
+            JsonObject place = sending.send();
+            audited(route, caller).with("result", place.toString()).write();
+            return place;
+        } catch (RefusedLoginException e) {
+            throw e;
+        } catch (Refusal e) {
+            audited(route, caller).with("error", "status " + e.status()).write();
+            throw e;
+        } catch (IOException e) {
+            audited(route, caller).with("error", e.getMessage()).write();
+            throw e;
+        }
     }
 
     public JsonObject apply(Route route, Body plan, Caller caller) throws IOException, Refusal {
@@ -41,7 +79,7 @@ public record Actions(
             JsonObject done = action.apply(fields);
             LOG.info("Changed in the console: {}", line(route, done));
             audited(route, caller).with("result", done.toString()).write();
-            return done.put(APPLIED, true);
+            return marked(done, action, fields).put(APPLIED, true);
         } catch (RefusedLoginException e) {
             throw e;
         } catch (Refusal e) {
@@ -67,6 +105,10 @@ public record Actions(
             case "subjects" -> {
                 OwnRegistry own = registry.orElseThrow(Refusal::noRegistry);
                 yield new SchemaRegistration(own, client.home());
+            }
+            case "subjects/NAME/level" -> {
+                OwnRegistry own = registry.orElseThrow(Refusal::noRegistry);
+                yield new LevelChange(own, client.home(), route.name());
             }
             case "acls" -> new AclChange(client, policy);
             case "quotas" -> new QuotaChange(client);

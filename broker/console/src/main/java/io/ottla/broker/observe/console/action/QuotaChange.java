@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Sets or removes one quota, and leaves all others as they are. */
 record QuotaChange(ClusterClient client) implements Action {
@@ -27,12 +28,23 @@ record QuotaChange(ClusterClient client) implements Action {
     }
 
     @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) throws Refusal {
+        Quota wanted = Quota.in(wish);
+        return wanted.limit().isEmpty()
+                && wanted.entity().parts().size() == 1
+                && wanted.user()
+                        .map(declared.get().quotas()::get)
+                        .orElse(Set.of())
+                        .contains(wanted.key());
+    }
+
+    @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         return send(plan, false);
     }
 
     private JsonObject send(Fields fields, boolean validateOnly) throws IOException, Refusal {
-        fields.allow("entity", "key", "value", "before", Actions.APPLIED);
+        fields.allow("entity", "key", "value", "before", Actions.APPLIED, Actions.DECLARED);
         Quota wanted = Quota.in(fields);
         String key = wanted.key();
         Map<String, Double> limits =

@@ -76,7 +76,7 @@ record SchemaRegistration(OwnRegistry registry, ClusterClient.Home home) impleme
                 .put("id", done.integer("id"));
     }
 
-    private static JsonFields answerIn(Response response) throws IOException, Refusal {
+    static JsonFields answerIn(Response response) throws IOException, Refusal {
         try {
             JsonFields answer = new JsonFields(Json.object(response.body()));
             if (!response.isOk()) {

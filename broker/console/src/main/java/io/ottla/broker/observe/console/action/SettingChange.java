@@ -6,10 +6,13 @@ import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.console.setting.Setting;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Sets or removes one setting, and leaves all others as they are. */
 record SettingChange(ClusterClient client, Configured owner) implements Action {
@@ -19,12 +22,22 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
     }
 
     @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) throws Refusal {
+        return !wish.has("value")
+                && owner.resource().type() == ConfigResource.Type.GROUP
+                && declared.get()
+                        .groupSettings()
+                        .getOrDefault(owner.resource().name(), Set.of())
+                        .contains(wish.text("name"));
+    }
+
+    @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         return send(plan, false);
     }
 
     private JsonObject send(Fields fields, boolean validateOnly) throws IOException, Refusal {
-        fields.allow("name", "value", "before", "inherited", Actions.APPLIED);
+        fields.allow("name", "value", "before", "inherited", Actions.APPLIED, Actions.DECLARED);
         if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a text, or null to remove the setting");
         }

@@ -13,6 +13,7 @@ import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Deletes a topic by its id, so that a later topic of the same name stays. A user who confirms the loss of messages
@@ -29,11 +30,16 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
     }
 
     @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) {
+        return declared.get().topics().contains(name);
+    }
+
+    @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         if (!name.equals(plan.textOrNull("topic"))) {
             throw Refusal.wrong("the body must be the answer to a preview for topic " + name);
         }
-        plan.allow("topic", "id", "partitionCount", "recordCount", Actions.APPLIED);
+        plan.allow("topic", "id", "partitionCount", "recordCount", Actions.APPLIED, Actions.DECLARED);
         MetadataResponseTopic topic = deletable();
         if (!plan.text("id").equals(topic.topicId().toString())) {
             throw outdated("the topic was created again");

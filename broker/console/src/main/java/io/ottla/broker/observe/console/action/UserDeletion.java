@@ -8,6 +8,7 @@ import io.ottla.controller.image.ScramMechanism;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Deletes all passwords of a user of SCRAM. Its ACLs and quotas stay, since the name may have another way to log in. */
 record UserDeletion(ClusterClient client, String user) implements Action {
@@ -24,11 +25,16 @@ record UserDeletion(ClusterClient client, String user) implements Action {
     }
 
     @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) {
+        return declared.get().users().contains(user);
+    }
+
+    @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
         if (!user.equals(plan.textOrNull("name"))) {
             throw Refusal.wrong("the body must be the answer to a preview for user " + user);
         }
-        plan.allow("name", "mechanisms", "own", Actions.APPLIED);
+        plan.allow("name", "mechanisms", "own", Actions.APPLIED, Actions.DECLARED);
         Set<ScramMechanism> mechanisms = mechanisms();
         for (ScramMechanism mechanism : mechanisms) {
             Refusal.check(mechanism.saslName() + " of " + user, ScramCredentials.delete(client, user, mechanism));

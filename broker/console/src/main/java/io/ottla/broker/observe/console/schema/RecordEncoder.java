@@ -20,6 +20,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Turns the JSON of a key and a value into the bytes of their schemas. Made for one request, with these parameters:
@@ -33,32 +34,37 @@ import java.util.Optional;
  */
 public record RecordEncoder(SchemaSight sight, Query query) {
     private static final int MESSAGES_MAX = 200;
+    private static final int SAMPLES_MAX = 20;
 
     /** Parsed JSON can take twenty times its size in heap. */
     private static final int JSON_BYTES_MAX = 2 << 20;
 
-    /** Lists the subjects of a topic, each with the messages of its latest version. */
+    /** Lists the subjects of a topic, each with the messages of its latest version, and samples of the first ones. */
     public static JsonObject choicesOf(SchemaSight sight, String topic) {
         Catalog catalog = sight.schemas().known().catalog();
         List<Version> latest = new SubjectPages(sight)
                 .ofTopic(topic).stream()
                         .flatMap(name -> catalog.subject(SubjectName.parse(name)).latest().stream())
                         .toList();
-        return new JsonObject()
-                .put(
-                        "encodings",
-                        latest,
-                        version -> SubjectPages.placeOf(version)
-                                .putTexts("messages", messagesOf(sight, version, catalog)));
+        return new JsonObject().put("encodings", latest, version -> choiceOf(sight, version, catalog));
     }
 
-    private static List<String> messagesOf(SchemaSight sight, Version version, Catalog catalog) {
+    private static JsonObject choiceOf(SchemaSight sight, Version version, Catalog catalog) {
+        JsonObject choice = SubjectPages.placeOf(version);
         try {
-            return sight.schemas().parser().parse(version, catalog).messages().stream()
-                    .limit(MESSAGES_MAX)
-                    .toList();
+            ParsedSchema schema = sight.schemas().parser().parse(version, catalog);
+            List<String> messages =
+                    schema.messages().stream().limit(MESSAGES_MAX).toList();
+            Stream<Optional<String>> sampled = messages.isEmpty()
+                    ? Stream.of(Optional.empty())
+                    : messages.stream().limit(SAMPLES_MAX).map(Optional::of);
+            return choice.putTexts("messages", messages)
+                    .putTexts(
+                            "samples",
+                            sampled.map(message -> schema.sample(message).orElse(""))
+                                    .toList());
         } catch (InvalidSchemaException reportedWhenSending) {
-            return List.of();
+            return choice.putTexts("messages", List.of()).putTexts("samples", List.of());
         }
     }
 

@@ -9,6 +9,7 @@ import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -42,10 +43,19 @@ public record Configured(ConfigResource resource, String title) {
         return Configs.ownSource(resource).id();
     }
 
-    /** The settings that differ from the default. */
+    /** The settings that differ from the default, and for a topic also those of its retention. */
     public JsonObject changed(ClusterClient client) throws IOException, Refusal {
-        var changed = settings(client).values().stream().filter(setting -> !setting.isDefault());
-        return new JsonObject().put("settings", changed.toList(), Setting::toJson);
+        Map<String, Setting> all = settings(client);
+        var changed = all.values().stream().filter(setting -> !setting.isDefault());
+        JsonObject page = new JsonObject().put("settings", changed.toList(), Setting::toJson);
+        if (resource.type() != ConfigResource.Type.TOPIC) {
+            return page;
+        }
+        JsonObject retention = new JsonObject();
+        for (String key : List.of("cleanup.policy", "retention.ms", "retention.bytes")) {
+            retention.put(key, all.get(key).value());
+        }
+        return page.put("retention", retention);
     }
 
     /** The settings that the console can change. */

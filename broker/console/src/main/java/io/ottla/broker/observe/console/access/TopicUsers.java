@@ -1,0 +1,84 @@
+package io.ottla.broker.observe.console.access;
+
+import io.ottla.controller.access.AccessPolicy;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.storage.json.JsonObject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells who may read or write one topic, by the rules of the built-in authorizer. Immutable. */
+final class TopicUsers {
+    private static final String EVERYONE = Permissions.USER_PREFIX + Acl.WILDCARD;
+
+    /** The addresses from which a user has a right. */
+    private enum Hosts {
+        ALL,
+        SOME,
+        NONE
+    }
+
+    private record Row(String principal, Hosts read, Hosts write) {
+        boolean hasRight() {
+            return read != Hosts.NONE || write != Hosts.NONE;
+        }
+    }
+
+    private final AccessPolicy policy;
+    private final String topic;
+    private final AclBook book;
+    private final Map<String, Set<String>> hostsByPrincipal = new TreeMap<>();
+
+    TopicUsers(AccessPolicy policy, Collection<Acl> all, String topic) {
+        this.policy = policy;
+        this.topic = topic;
+        List<Acl> covering = all.stream()
+                .filter(acl -> acl.resourceType() == ResourceKind.TOPIC.code() && Scope.covers(acl, topic))
+                .toList();
+        this.book = AclBook.of(covering);
+        hostsByPrincipal.put(EVERYONE, new TreeSet<>(List.of(Acl.WILDCARD)));
+        policy.superUsers().forEach(principal -> hostsByPrincipal.putIfAbsent(principal, new TreeSet<>()));
+        covering.forEach(acl -> hostsByPrincipal
+                .computeIfAbsent(acl.principal(), unused -> new TreeSet<>())
+                .add(acl.host()));
+    }
+
+    /** {@code User:*} stands for all users without a row. If those have a right, users who lack it have a row too. */
+    List<JsonObject> rows() {
+        boolean isOpen = rowOf(EVERYONE).hasRight();
+        return hostsByPrincipal.keySet().stream()
+                .map(this::rowOf)
+                .filter(row -> isOpen || row.hasRight())
+                .map(row -> new JsonObject()
+                        .put("principal", row.principal())
+                        .put("read", row.read().name())
+                        .put("write", row.write().name())
+                        .put("superUser", policy.superUsers().contains(row.principal())))
+                .toList();
+    }
+
+    private Row rowOf(String principal) {
+        return new Row(principal, hostsFor(principal, Operation.READ), hostsFor(principal, Operation.WRITE));
+    }
+
+    private Hosts hostsFor(String principal, Operation operation) {
+        Set<Boolean> answers = Stream.of(principal, EVERYONE)
+                .flatMap(each -> hostsByPrincipal.get(each).stream())
+                .map(host -> policy.ruling(book, Asker.at(principal, host), operation, ResourceKind.TOPIC, topic)
+                        .isAllowed())
+                .collect(Collectors.toSet());
+        if (!answers.contains(true)) {
+            return Hosts.NONE;
+        }
+        return answers.contains(false) ? Hosts.SOME : Hosts.ALL;
+    }
+}

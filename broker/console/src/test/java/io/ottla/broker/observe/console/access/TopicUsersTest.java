@@ -1,0 +1,47 @@
+package io.ottla.broker.observe.console.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.access.AccessPolicy;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests who may read or write the topic {@code pay.cards}. */
+class TopicUsersTest {
+    private static Acl acl(String user, byte permission, Operation operation, String prefix, String host) {
+        return new Acl(
+                ResourceKind.TOPIC.code(), prefix, Acl.PREFIXED, "User:" + user, host, operation.code(), permission);
+    }
+
+    private static List<String> rows(boolean allowWithoutAcl, Acl... acls) {
+        return new TopicUsers(new AccessPolicy(Set.of("User:root"), allowWithoutAcl), List.of(acls), "pay.cards")
+                .rows().stream()
+                        .map(row -> row.toString().replaceAll("\"\\w+\":|[{}\"]|User:", ""))
+                        .toList();
+    }
+
+    @Test
+    void onlyUsersWithARightAreListed() {
+        assertThat(rows(
+                        true,
+                        acl("ann", Acl.ALLOW, Operation.ALL, "pay.", "*"),
+                        acl("ann", Acl.DENY, Operation.WRITE, "pay.c", "192.0.2.7"),
+                        acl("bob", Acl.ALLOW, Operation.ALL, "ship.", "*"),
+                        acl("eve", Acl.ALLOW, Operation.DESCRIBE, "p", "*")))
+                .containsExactly("ann,ALL,SOME,false", "root,ALL,ALL,true");
+    }
+
+    @Test
+    void aRightOfAllUsersIsListedWithItsExceptions() {
+        assertThat(rows(true)).containsExactly("*,ALL,ALL,false", "root,ALL,ALL,true");
+        assertThat(rows(
+                        false,
+                        acl("*", Acl.ALLOW, Operation.READ, "p", "*"),
+                        acl("eve", Acl.DENY, Operation.ALL, "p", "*")))
+                .containsExactly("*,ALL,NONE,false", "eve,NONE,NONE,false", "root,ALL,ALL,true");
+    }
+}
