@@ -5,7 +5,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * The I/O loops of a server. Further ones start when the {@link LoopPlan} or a caller asks for them, and stay until the
  * end. Any thread may use this class.
  */
-@SuppressWarnings("deprecation")
 final class IoLoops {
     private static final Logger LOG = LoggerFactory.getLogger(IoLoops.class);
     private static final long CHECK_MS = 500;
@@ -49,7 +49,7 @@ final class IoLoops {
         this.pool = pool;
         this.serving = settings.ioThreadsMin();
         this.plan = new LoopPlan(serving, max);
-        this.group = new NioEventLoopGroup(serving, threads) {
+        this.group = new MultiThreadIoEventLoopGroup(serving, threads, NioIoHandler.newFactory()) {
             @Override
             public ChannelFuture register(Channel channel) {
                 return inTurn().register(channel);
@@ -81,22 +81,23 @@ final class IoLoops {
                 .orElseThrow();
     }
 
-    /** Returns a different loop for each index, as far as the limit allows. */
+    /** Returns a different loop for each index, as far as the limit allows. The limit is at least two, for copies. */
     IoLoop at(int index) {
+        int wanted = index % Math.max(2, max);
         State now = state.get();
         try {
-            while (now.loops().size() <= index % max && !now.hasEnded()) {
+            while (now.loops().size() <= wanted && !now.hasEnded()) {
                 tryToAddLoop(now);
                 now = state.get();
             }
         } catch (IllegalStateException | RejectedExecutionException noFileOrEnded) {
             LOG.debug("Could not start another I/O loop", noFileOrEnded);
         }
-        return now.loops().get(index % max % now.loops().size());
+        return now.loops().get(wanted % now.loops().size());
     }
 
     private void tryToAddLoop(State before) {
-        EventLoopGroup single = new NioEventLoopGroup(1, threads);
+        EventLoopGroup single = new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory());
         IoLoop added = new IoLoop(single.next(), pool);
         if (state.compareAndSet(before, new State(with(before.loops(), added), before.orders(), false))) {
             before.orders().forEach(order -> order.accept(added));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
 import io.ottla.testkit.Await;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +58,14 @@ class IoLoopsTest {
 
         balance(1, 0.1, 0.1, 0);
         assertThat(talk()).containsOnly(loop(0));
+    }
+
+    @Test
+    void aServerWithOneLoopHasASecondOneOnlyForCopies() throws IOException {
+        try (TestServer small = new TestServer(1, 1)) {
+            EventLoop second = small.loops().at(1).eventLoop();
+            assertThat(List.of(small.loops().inTurn(), small.loops().inTurn())).doesNotContain(second);
+        }
     }
 
     private EventLoop loop(int index) {
