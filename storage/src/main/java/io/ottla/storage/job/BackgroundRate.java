@@ -29,8 +29,8 @@ record BackgroundRate(double limit, double workRate, double freeRate, double usu
     private static final double FALL = 0.7;
     private static final double RISE = 1.05;
 
-    /** A smaller delay is within the noise of the scheduler and of the clock. */
-    private static final double NOISE_MS = 3;
+    /** A request passes several threads, and each may wait for a time slice. Slower work hardly shortens such a delay. */
+    private static final double NOISE_MS = 12;
 
     /** The fresh requests of a short time. {@code slowestMs} is negative if there were none. */
     record Requests(long slowestMs, double producedRate) {}

@@ -76,6 +76,11 @@ class SharedPaceTest {
     }
 
     @Test
+    void aWaitForAFewTimeSlicesIsNoHarm() {
+        assertThat(run(20, rate -> rate > 120 ? 18 : 4).mibPerSecond()).isEqualTo(200);
+    }
+
+    @Test
     void theLimitEndsWithTheRequests() {
         assertThat(run(10, this::queueAbove120).mibPerSecond()).isLessThan(130);
         run(4, rate -> -1);
