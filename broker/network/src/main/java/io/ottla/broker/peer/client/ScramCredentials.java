@@ -8,7 +8,9 @@ import io.ottla.wire.message.AlterUserScramCredentialsResponse;
 import io.ottla.wire.message.DescribeUserScramCredentialsRequest;
 import io.ottla.wire.message.DescribeUserScramCredentialsResponse;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -21,15 +23,18 @@ import java.util.TreeMap;
 /** Lists, sets and deletes the SCRAM credentials of users. A password is salted here, and cannot be read back. */
 public final class ScramCredentials {
     private static final int USERS_OF_REQUEST_MAX = 1_000;
-    private static final int SALT_BYTES = 24;
+
+    /** A salt looks like those of Kafka's tools and of unknown users. Otherwise a login would tell which users exist. */
+    private static final int SALT_BITS = 130;
+
+    private static final int SALT_RADIX = 36;
 
     private ScramCredentials() {}
 
     /** @param text not empty */
     public record Password(String user, ScramMechanism mechanism, String text) {
         private ScramCredentialUpsertion salted(SecureRandom random) {
-            byte[] salt = new byte[SALT_BYTES];
-            random.nextBytes(salt);
+            byte[] salt = new BigInteger(SALT_BITS, random).toString(SALT_RADIX).getBytes(StandardCharsets.US_ASCII);
             return new ScramCredentialUpsertion()
                     .name(user)
                     .mechanism(mechanism.type())
