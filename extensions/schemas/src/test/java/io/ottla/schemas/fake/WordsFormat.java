@@ -138,6 +138,11 @@ public final class WordsFormat implements Format {
         }
 
         @Override
+        public Optional<String> sample(Optional<String> message) {
+            return Optional.of(CompactJson.of(Map.of("fields", fields)));
+        }
+
+        @Override
         public void check(ByteBuffer payload) throws UndecodableException {
             toJson(payload);
         }

@@ -23,6 +23,7 @@ import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,6 +52,7 @@ final class MessageSender {
     private final ClusterClient client;
     private final Query query;
     private final Optional<SchemaCheck> schemas;
+    private final List<String> doubts = new ArrayList<>();
 
     /** @param schemas empty on a node without a registry */
     MessageSender(ClusterClient client, Query query, Optional<SchemaCheck> schemas) {
@@ -66,7 +68,8 @@ final class MessageSender {
         }
         BatchRecord message =
                 query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(body.read()));
-        return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
+        JsonObject place = produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
+        return doubts.isEmpty() ? place : place.putTexts("doubts", doubts);
     }
 
     private MetadataResponse.MetadataResponseTopic ordinaryTopic(String name) throws IOException, Refusal {
@@ -171,7 +174,7 @@ final class MessageSender {
             return typed;
         }
         SchemaSight sight = schemas.orElseThrow(Refusal::noRegistry).sight();
-        return new RecordEncoder(sight, query).encode(topic, typed);
+        return new RecordEncoder(sight, query, doubts::add).encode(topic, typed);
     }
 
     /**

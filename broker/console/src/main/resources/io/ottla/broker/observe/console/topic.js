@@ -201,6 +201,7 @@ class Topic {
       this.notice = sent.topic
         ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
+      if (sent.doubts) this.notice = [this.notice, '. ', h('span', { class: 'warning' }, plain(sent.doubts.join(' ')))]
     } catch (failure) {
       this.notice = h('span', { class: 'warning' }, plain(reasonOf(failure, 'The broker did not answer. The message may have been stored')))
       if (failure.status === NEEDS_SCHEMA) {

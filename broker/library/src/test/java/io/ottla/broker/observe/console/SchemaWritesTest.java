@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import static io.ottla.broker.observe.console.ActionsTest.assertAnswer;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.observe.console.action.Writes;
@@ -55,6 +56,19 @@ class SchemaWritesTest {
         user.change("subjects", wish("raced", "id"));
 
         assertAnswer(user.apply("subjects", plan), 409, "the subject has changed");
+    }
+
+    @Test
+    void aDoubtAboutTheEncodingIsTold() throws Exception {
+        String messages = "/api/topics/unsure/messages?encode";
+        user.createTopic("unsure", 1);
+        user.change("subjects", wish("unsure-value", "id?"));
+
+        assertAnswer(
+                user.post(messages, "{\"fields\":[\"doubtful\"]}"), 200, "'doubts':['The value may be misread. It is");
+        assertThat(user.post(messages, "{\"fields\":[]}").body())
+                .contains("offset")
+                .doesNotContain("doubts");
     }
 
     @Test

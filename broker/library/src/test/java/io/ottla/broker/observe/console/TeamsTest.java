@@ -127,6 +127,17 @@ class TeamsTest {
     }
 
     @Test
+    void aSampleNeedsTheRightToEachReference() throws Exception {
+        admin.change("subjects", "{'subject':'staff-value','schema':'salary'}");
+        admin.change(
+                "subjects",
+                "{'subject':'pay.wages-value','schema':'@staff','references':[{'name':'staff','subject':'staff-value','version':1}]}");
+
+        assertAnswer(auditor.get("/api/topics/pay.wages/encodings"), 200, "@staff");
+        assertAnswer(owner.get("/api/topics/pay.wages/encodings"), 200, "'samples':[]");
+    }
+
+    @Test
     void aLevelNeedsTheRightAndAFreshPreview() throws Exception {
         String path = "subjects/pay.loans-value/level";
         RegistryClient.of(broker).as("admin", "of-admin").idOf("pay.loans-value", "id");

@@ -4,8 +4,10 @@ import io.ottla.broker.observe.console.request.EncodingParameters;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UnencodableException;
+import io.ottla.schemas.format.Written;
 import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
@@ -19,7 +21,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +35,10 @@ import java.util.stream.Stream;
  *   <li>{@code keyVersion} and {@code valueVersion}, in place of the latest version
  *   <li>{@code keyMessage} and {@code valueMessage}, in place of the first message of a Protobuf file
  * </ul>
+ *
+ * @param doubts gets a warning for each part that a consumer may read in another way than it was meant
  */
-public record RecordEncoder(SchemaSight sight, Query query) {
+public record RecordEncoder(SchemaSight sight, Query query, Consumer<String> doubts) {
     private static final int MESSAGES_MAX = 200;
     private static final int SAMPLES_MAX = 20;
 
@@ -55,16 +61,28 @@ public record RecordEncoder(SchemaSight sight, Query query) {
             ParsedSchema schema = sight.schemas().parser().parse(version, catalog);
             List<String> messages =
                     schema.messages().stream().limit(MESSAGES_MAX).toList();
+            return choice.putTexts("messages", messages).putTexts("samples", samplesOf(sight, version, catalog));
+        } catch (InvalidSchemaException reportedWhenSending) {
+            return choice.putTexts("messages", List.of()).putTexts("samples", List.of());
+        }
+    }
+
+    /** A sample has the fields of references too. So there is none unless the user may see all of them. */
+    private static List<String> samplesOf(SchemaSight sight, Version version, Catalog catalog) {
+        try {
+            ParsedSchema schema = sight.schemas()
+                    .parser()
+                    .parse(
+                            version.schema(),
+                            version.context(),
+                            key -> catalog.schema(key).filter(found -> sight.sees(key.subject())));
+            List<String> messages = schema.messages();
             Stream<Optional<String>> sampled = messages.isEmpty()
                     ? Stream.of(Optional.empty())
                     : messages.stream().limit(SAMPLES_MAX).map(Optional::of);
-            return choice.putTexts("messages", messages)
-                    .putTexts(
-                            "samples",
-                            sampled.map(message -> schema.sample(message).orElse(""))
-                                    .toList());
-        } catch (InvalidSchemaException reportedWhenSending) {
-            return choice.putTexts("messages", List.of()).putTexts("samples", List.of());
+            return sampled.map(message -> schema.sample(message).orElse("")).toList();
+        } catch (InvalidSchemaException hiddenReference) {
+            return List.of();
         }
     }
 
@@ -117,7 +135,9 @@ public record RecordEncoder(SchemaSight sight, Query query) {
         try {
             String text = StandardCharsets.UTF_8.newDecoder().decode(json).toString();
             ParsedSchema schema = sight.schemas().parser().parse(version.get(), catalog);
-            return ByteBuffer.wrap(new Encoder(version.get().id(), schema, message).encode(text));
+            Written written = new Encoder(version.get().id(), schema, message).write(text, Map.of(), JsonForm.UNSTATED);
+            written.doubt().ifPresent(doubt -> doubts.accept("The " + part + " may be misread. " + doubt));
+            return ByteBuffer.wrap(written.bytes());
         } catch (CharacterCodingException notText) {
             throw new Refusal(Refusal.BAD_MESSAGE, "Nothing was sent: the " + part + " must be JSON in UTF-8");
         } catch (InvalidSchemaException | UnencodableException misfit) {
