@@ -15,6 +15,7 @@ import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.Additions;
 import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.broker.text.LogText;
@@ -73,7 +74,8 @@ final class ProvisionWiring implements BrokerPart {
         this.network = network;
         this.others = others;
         this.declared = ProvisionSettings.of(node.settings());
-        this.additions = new Additions(declared);
+        this.additions =
+                new Additions(NeededMechanisms.of(node.settings().configs().given()), declared);
     }
 
     /** @param handlers these must forward nothing to another controller */

@@ -4,6 +4,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.text.LogText;
@@ -27,7 +28,10 @@ public final class Additions {
     /** The parts that were never seen in the cluster. A retry leaves the others alone, or it would undo an operator's deletions. */
     private volatile Declared pending;
 
-    public Additions(Declared declared) {
+    private final NeededMechanisms mechanisms;
+
+    public Additions(NeededMechanisms mechanisms, Declared declared) {
+        this.mechanisms = mechanisms;
         this.pending = declared;
     }
 
@@ -80,7 +84,8 @@ public final class Additions {
 
     private Plan plan(BrokerCalls brokers) throws IOException {
         Declared wanted = pending;
-        Plan plan = Plan.toAdd(wanted, new Survey(brokers).toAdd(wanted));
+        var found = new Survey(brokers).toAdd(wanted);
+        Plan plan = mechanisms.addTo(Plan.toAdd(wanted, found), found);
         pending = plan.unfinishedOf(wanted);
         return plan;
     }

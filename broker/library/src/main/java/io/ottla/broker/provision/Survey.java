@@ -16,6 +16,7 @@ import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
 import io.ottla.broker.provision.plan.Leftovers;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Acl;
@@ -61,9 +62,9 @@ public final class Survey {
     }
 
     /** Returns {@link Plan#toMatch}, with the risks of its ACLs for the user who asks. */
-    public Plan planToMatch(Declared declared) throws IOException {
+    public Plan planToMatch(Declared declared, NeededMechanisms needed) throws IOException {
         Found found = toMatch(declared);
-        Plan plan = Plan.toMatch(declared, found);
+        Plan plan = needed.addTo(Plan.toMatch(declared, found), found);
         if (plan.changes().stream().noneMatch(Change.OfAcl.class::isInstance)) {
             return plan;
         }
@@ -71,6 +72,32 @@ public final class Survey {
         return StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
                 .map(risks::asHarms)
                 .orElseGet(risks::asNotes);
+    }
+
+    /** @param unread gets a note if a broker does not tell its listeners' mechanisms */
+    public NeededMechanisms mechanisms(Declared declared, Consumer<String> unread) throws IOException {
+        if (declared.users().stream().noneMatch(Declared.User::usesScram)) {
+            return NeededMechanisms.DECLARED;
+        }
+        Optional<NeededMechanisms> told = Topics.named(brokers, List.of()).brokers().stream()
+                .findFirst()
+                .flatMap(broker -> mechanismsAt(broker.nodeId()));
+        if (told.isEmpty()) {
+            unread.accept("new passwords are only for SCRAM-SHA-512, since the listeners' mechanisms are unknown;"
+                    + " reading them needs DescribeConfigs on the cluster");
+        }
+        return told.orElse(NeededMechanisms.DECLARED);
+    }
+
+    private Optional<NeededMechanisms> mechanismsAt(int brokerId) {
+        try {
+            return Configs.describe(brokers, List.of(ConfigResource.broker(brokerId)), null).stream()
+                    .filter(Reply::isOk)
+                    .findFirst()
+                    .map(reply -> NeededMechanisms.of(reply.value().values()));
+        } catch (IOException untold) {
+            return Optional.empty();
+        }
     }
 
     /** @param unread gets a note for each part that the cluster does not tell, since a plan needs no right to it */

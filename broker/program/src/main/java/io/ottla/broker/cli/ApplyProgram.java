@@ -12,6 +12,7 @@ import io.ottla.broker.provision.format.WrongDeclarationException;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Leftovers;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
 import java.io.IOException;
@@ -156,15 +157,16 @@ final class ApplyProgram extends ClientCommand {
     private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {
         try (CommandClient client = connect(parsed)) {
             Survey survey = new Survey(client);
-            Plan plan = survey.planToMatch(declared);
-            List<Problem> problems = new ArrayList<>(plan.errors());
             List<String> notes = new ArrayList<>();
+            NeededMechanisms needed = survey.mechanisms(declared, notes::add);
+            Plan plan = survey.planToMatch(declared, needed);
+            List<Problem> problems = new ArrayList<>(plan.errors());
             Leftovers leftovers = survey.leftovers(declared, notes::add);
             notes.addAll(leftovers.ofDeclaredUsers());
             if (isOn(parsed, CHECK)) {
                 problems.addAll(leftovers.ofFormerLogins());
                 problems.addAll(plan.mismatches());
-                notes.addAll(leftovers.ofSingleMechanisms());
+                notes.addAll(leftovers.ofSingleMechanisms(needed));
                 return new Attempt(plan.withNotes(notes), problems);
             }
             leftovers.ofFormerLogins().forEach(login -> notes.add(login.toString()));

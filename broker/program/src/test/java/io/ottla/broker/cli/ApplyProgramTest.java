@@ -21,6 +21,7 @@ import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.Additions;
 import io.ottla.broker.provision.Resources;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
@@ -215,7 +216,7 @@ class ApplyProgramTest {
 
             assertThat(log.everything().replace('"', '\''))
                     .contains("'shop','mechanism':'SCRAM-SHA-256'", "'shop','mechanism':'SCRAM-SHA-512'")
-                    .contains("'fresh','mechanism':'SCRAM-SHA-256'");
+                    .doesNotContain("'fresh','mechanism':'SCRAM-SHA-256'");
         }
     }
 
@@ -273,13 +274,15 @@ class ApplyProgramTest {
 
     @Test
     void aRetryOfAStartAddsOnlyThePartsThatItHasNeverSeen() throws IOException {
-        Additions additions = new Additions(Resources.read(user(
-                        "ann",
-                        "authentication: {type: scram-sha-512}",
-                        mayWrite("name: a"),
-                        "quotas: {producerByteRate: 9}")
-                + user("bob", SCRAM, mayWrite("name: b"), "quotas: {producerByteRate: 1.5}")
-                + secret("hush")));
+        Additions additions = new Additions(
+                NeededMechanisms.DECLARED,
+                Resources.read(user(
+                                "ann",
+                                "authentication: {type: scram-sha-512}",
+                                mayWrite("name: a"),
+                                "quotas: {producerByteRate: 9}")
+                        + user("bob", SCRAM, mayWrite("name: b"), "quotas: {producerByteRate: 1.5}")
+                        + secret("hush")));
         BrokerCalls.Question<String> attempt =
                 brokers -> additions.attempt(brokers, problem -> false).toString();
         admin.ask(attempt);
@@ -293,8 +296,10 @@ class ApplyProgramTest {
 
     @Test
     void aStartGivesNoPasswordToAUserWhoseQuotaIsRefused() throws IOException {
-        Additions additions = new Additions(Resources.read(
-                user("ann", SCRAM) + user("bob", SCRAM, "quotas: {producerByteRate: 1.5}") + secret("hush")));
+        Additions additions = new Additions(
+                NeededMechanisms.DECLARED,
+                Resources.read(
+                        user("ann", SCRAM) + user("bob", SCRAM, "quotas: {producerByteRate: 1.5}") + secret("hush")));
         admin.ask(brokers -> additions.attempt(brokers, problem -> false));
 
         assertThat(admin.ask(ScramCredentials::all).value()).containsOnlyKeys("ann");
@@ -303,7 +308,7 @@ class ApplyProgramTest {
     @Test
     void aMoveToACertificateNamesWhatTheFormerLoginKeeps() {
         String moved = user("shop", "authentication: {type: tls}", mayWrite("name: orders"));
-        String kept = "the user shop still has a password for SCRAM-SHA-256 and SCRAM-SHA-512, ACLs, quotas;"
+        String kept = "the user shop still has a password for SCRAM-SHA-512, ACLs, quotas;"
                 + " remove that with 'ottla configs' and 'ottla kafka-acls'";
         admin.applyWith(0, SHOP);
 
@@ -328,7 +333,6 @@ class ApplyProgramTest {
         admin.applyWith(0, SHOP);
 
         assertThat(admin.applyWith(0, user("shop"), "--check"))
-                .contains(
-                        "the user shop keeps what the files leave out: a password for SCRAM-SHA-256 and SCRAM-SHA-512, ACLs, quotas");
+                .contains("the user shop keeps what the files leave out: a password for SCRAM-SHA-512, ACLs, quotas");
     }
 }

@@ -14,10 +14,12 @@ import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.provision.Additions;
 import io.ottla.broker.provision.Resources;
 import io.ottla.broker.provision.plan.Declared;
+import io.ottla.broker.provision.plan.NeededMechanisms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A team uses its files with few rights, without its secrets, and on a single node. */
 @Tag("full")
@@ -42,11 +46,12 @@ class TeamFilesTest {
     private Path folder;
 
     private Ottla broker;
+    private String offered = "SCRAM-SHA-256,SCRAM-SHA-512";
 
     private DeclaringUser start(Settings.Builder settings) {
         broker = Ottla.start(settings.temporaryData()
                 .set("listeners", "PLAINTEXT://localhost:0,SASL_PLAINTEXT://localhost:0")
-                .set("sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512")
+                .set("listener.name.sasl_plaintext.sasl.enabled.mechanisms", offered)
                 .set("listener.name.sasl_plaintext.scram-sha-256.sasl.jaas.config", MODULE + ";")
                 .set("listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config", MODULE + ";")
                 .set("authorizer.class.name", AUTHORIZER)
@@ -81,25 +86,44 @@ class TeamFilesTest {
                 ExportProgram::new, Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     }
 
-    @Test
-    void aDeclaredUserLogsInByEitherMechanism() throws IOException {
+    private DeclaringUser startWithTwoUsers() throws IOException {
         String rights = "authorization: {acls: [{resource: {type: cluster}, operation: All}]}";
-        start(declaring(user("started", SCRAM, rights) + secret("hush")))
-                .applyWith(0, user("applied", SCRAM, rights) + secret("hush"));
+        DeclaringUser admin = start(declaring(user("started", SCRAM, rights) + secret("hush")));
+        admin.applyWith(0, user("applied", SCRAM, rights) + secret("hush"));
+        return admin;
+    }
 
-        for (String mechanism : List.of("SCRAM-SHA-512", "SCRAM-SHA-256")) {
-            assertThat(List.of(exportAs("started", mechanism), exportAs("applied", mechanism)))
-                    .allMatch(run -> run.exitCode() == 0);
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"SCRAM-SHA-256", "SCRAM-SHA-512"})
+    void aDeclaredUserLogsInByTheMechanismOfItsListener(String mechanism) throws IOException {
+        offered = mechanism;
+        startWithTwoUsers();
+
+        assertThat(List.of(exportAs("started", mechanism), exportAs("applied", mechanism)))
+                .allMatch(run -> run.exitCode() == 0);
+    }
+
+    @Test
+    void aChangedOrDeletedPasswordDoesNotStayValidByTheOtherMechanism() throws IOException {
+        DeclaringUser admin = startWithTwoUsers();
+        var changed = new ScramCredentials.Password("started", Declared.User.MECHANISM, "changed");
+
+        admin.ask(brokers -> ScramCredentials.set(brokers, List.of(changed)));
+        admin.ask(brokers -> ScramCredentials.delete(brokers, "applied", Declared.User.MECHANISM));
+
+        assertThat(List.of(exportAs("started", "SCRAM-SHA-256"), exportAs("applied", "SCRAM-SHA-256")))
+                .noneMatch(run -> run.exitCode() == 0);
     }
 
     @Test
     void aStartDoesNotBringBackAChangedPasswordByTheOtherMechanism() throws IOException {
+        offered = "SCRAM-SHA-256";
         DeclaringUser admin = start(Settings.builder());
         var changed = new ScramCredentials.Password("shop", Declared.User.MECHANISM, "changed");
         admin.ask(brokers -> ScramCredentials.set(brokers, List.of(changed)));
 
-        admin.ask(brokers -> new Additions(Resources.read(SHOP + secret("hush"))).attempt(brokers, problem -> false));
+        admin.ask(brokers -> new Additions(NeededMechanisms.of(Map.of()), Resources.read(SHOP + secret("hush")))
+                .attempt(brokers, problem -> false));
 
         assertThat(admin.applyWith(0, SHOP + secret("hush"), "--check"))
                 .contains("shop has no password for SCRAM-SHA-256");

@@ -73,7 +73,7 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
         /** The text of a password that is named, but was not read. */
         public static final String UNREAD = "";
 
-        /** The only one that the format names. A password is set for the other too, since a listener may offer either. */
+        /** The only one that the format names. {@link NeededMechanisms} may add the other. */
         public static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
 
         /** The name that the same resource has with the other kind of login. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Names the passwords, ACLs and quotas that Strimzi would take from the declared users. A plan leaves them alone, since
@@ -56,13 +55,13 @@ public final class Leftovers {
                 .toList();
     }
 
-    /** Names the users whose password was set elsewhere, and for only one mechanism. */
-    public List<String> ofSingleMechanisms() {
+    /** Names the users whose password was set elsewhere, and not for each needed mechanism. */
+    public List<String> ofSingleMechanisms(NeededMechanisms needed) {
         return declared.users().stream()
                 .filter(Declared.User::usesScram)
                 .map(Declared.User::name)
                 .filter(found.scramUsers()::containsKey)
-                .flatMap(name -> Stream.of(ScramMechanism.values())
+                .flatMap(name -> needed.all().stream()
                         .filter(mechanism -> !found.scramUsers().get(name).contains(mechanism))
                         .map(mechanism -> "the user " + name + " has no password for " + mechanism.saslName()))
                 .toList();

@@ -153,9 +153,10 @@ final class Planner {
         boolean isFirst = !present.contains(Declared.User.MECHANISM);
         // A start adds no mechanism to a finished user, whose password may have been changed since.
         if (user.password().isPresent() && (isFirst || reach == Reach.MATCH)) {
-            Set<ScramMechanism> mechanisms = EnumSet.allOf(ScramMechanism.class);
-            if (reach == Reach.ADD) {
-                mechanisms.removeAll(present);
+            Set<ScramMechanism> mechanisms = EnumSet.of(Declared.User.MECHANISM);
+            if (reach == Reach.MATCH) {
+                // The former password would otherwise stay valid for them.
+                mechanisms.addAll(present);
             }
             changes.add(new Change.SetPassword(user.place(), user.password().get(), mechanisms, isFirst));
         } else if (user.usesScram() && present.isEmpty()) {
