@@ -115,6 +115,21 @@ class InitWithCertificatesTest {
     }
 
     @Test
+    void aTrustStoreInJksMayHaveAnotherPassword() throws Exception {
+        String keytool = "'" + Path.of(System.getProperty("java.home"), "bin", "keytool") + "' -noprompt ";
+        change("issue alias,IP:127.0.0.1; "
+                + keytool + "-importcert -file root.crt -keystore ../trust.jks -storetype JKS -storepass changeit;"
+                + " : > root.crt; store -passout pass:sesame; "
+                + keytool + "-importkeystore -srckeystore store.pfx -srcstorepass sesame -destkeystore key.jks"
+                + " -deststoretype JKS -deststorepass sesame; rm store.pfx; mv ../trust.jks .");
+
+        assertThat(site.refusal("--hosts 127.0.0.1" + GIVEN)).contains("key.jks: it is encrypted");
+        site.succeed("--hosts 127.0.0.1" + GIVEN + PASSWORD);
+
+        site.checkNode("127.0.0.1");
+    }
+
+    @Test
     void aWildcardCoversOneLabel() throws Exception {
         change("issue '*.kafka.example'; store -passout pass:");
         site.succeed("--hosts one.kafka.example" + GIVEN);

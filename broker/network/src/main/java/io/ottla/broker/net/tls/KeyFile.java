@@ -67,13 +67,26 @@ public record KeyFile(List<PrivateKey> keys, List<X509Certificate> certificates)
     private static KeyFile ofBinary(Path file, byte[] content, Secret password) throws GeneralSecurityException {
         char[] letters = password.value().toCharArray();
         try {
-            return ofStore(KeyStore.getInstance(file.toFile(), letters), letters);
+            return ofStore(open(file, letters), letters);
         } catch (KeyStoreException | IllegalArgumentException noStore) {
             return ofDer(content);
         } catch (IOException e) {
             throw e.getCause() instanceof UnrecoverableKeyException locked
                     ? locked
                     : new GeneralSecurityException("it is a damaged key store", e);
+        }
+    }
+
+    /** A trust store often has a password of its own. JKS needs none for certificates. */
+    private static KeyStore open(Path file, char[] password) throws IOException, GeneralSecurityException {
+        try {
+            return KeyStore.getInstance(file.toFile(), password);
+        } catch (IOException locked) {
+            KeyStore store = KeyStore.getInstance(file.toFile(), (char[]) null);
+            if (!store.getType().equalsIgnoreCase("JKS")) {
+                throw locked;
+            }
+            return store;
         }
     }
 
