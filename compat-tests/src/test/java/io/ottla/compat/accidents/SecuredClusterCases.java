@@ -68,6 +68,8 @@ class SecuredClusterCases {
                         hosts.run("kcat -F prod/app.conf -L -b " + host).text().contains(TOPIC)));
         follow("Connect clients");
         checkRecords();
+        copyAgain();
+        checkRecords();
         checkStrangers();
 
         try (KafkaProducer<String, String> producer = producer()) {
@@ -130,6 +132,18 @@ class SecuredClusterCases {
         assertThat(hosts.type(READ).lines().sorted().toList())
                 .isEqualTo(acknowledged.stream().sorted().toList());
         System.out.println("Each of " + acknowledged.size() + " records is there once");
+    }
+
+    /** Replaces the folders of all nodes, as {@code rsync --delete} does, after a try with the wrong one. */
+    private void copyAgain() throws Exception {
+        Stream.of("one", "two", "three").forEach(hosts::kill);
+        assertThat(hosts.run("cp -Rp prod/two/. hosts/one/ottla; cd hosts/one; "
+                                + blocks("Start the nodes").getFirst())
+                        .toString())
+                .contains("cannot start", "ottla-data", "node.id");
+        hosts.type("for host in one two three; do rm -r hosts/$host/ottla; scp -rp prod/$host $host:ottla; done");
+        start("one", "two", "three");
+        awaitHealth(3);
     }
 
     private void checkStrangers() {
@@ -209,7 +223,7 @@ class SecuredClusterCases {
     /** Replaces one disk by the page, and another as docs/recovery.md says. */
     private void replaceDisks() throws Exception {
         hosts.kill("three");
-        hosts.type("rm -r hosts/three/ottla/data");
+        hosts.type("rm -r hosts/three/ottla-data hosts/three/ottla/empty-data");
         assertThat(hosts.run("cd hosts/three; " + blocks("Start the nodes").getFirst())
                         .toString())
                 .contains("is missing or empty");
@@ -219,8 +233,8 @@ class SecuredClusterCases {
 
         hosts.kill("two");
         hosts.type("""
-            id() { sed -n "s/^$1.id=//p" ../../../prod/$2/data/meta.properties; }
-            cd hosts/two/ottla && rm -r data
+            id() { sed -n "s/^$1.id=//p" ../../../prod/$2/empty-data/meta.properties; }
+            cd hosts/two/ottla && rm -r ../ottla-data
             ottla format --config server.properties --cluster-id $(id cluster one) --ignore-formatted --initial-controllers \\
               1@one:9093:$(id directory one),2@two:9093:$(id directory two),3@three:9093:$(id directory three)
             """);

@@ -1,12 +1,15 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
 import io.ottla.plugin.Distribution;
+import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,6 +108,8 @@ final class Program {
         Logger log = LoggerFactory.getLogger(Program.class);
         try {
             settings.storage().logDirs().forEach(FolderKinds::checkForBroker);
+            EmptyData.moveIfNeeded(
+                    Path.of("").toAbsolutePath(), settings.storage().metadataLogDir());
             Running broker = starter.start(settings);
             PrintStream text = request.isJson() ? err : out;
             text.println(readyLine(broker, settings, since));
@@ -116,9 +121,11 @@ final class Program {
             }
             out.flush();
             return new Outcome.Serving(broker);
-        } catch (RuntimeException e) {
+        } catch (DataFolderException | IOException | RuntimeException e) {
             log.debug("the start failed", e);
-            String hint = e instanceof BrokerStartException ? "" : " (set OTTLA_LOG_LEVEL=DEBUG for details)";
+            String hint = e instanceof BrokerStartException || e instanceof DataFolderException
+                    ? ""
+                    : " (set OTTLA_LOG_LEVEL=DEBUG for details)";
             err.println("ottla: cannot start: " + reason(e) + hint);
             return new Outcome.Done(ExitCode.FAILED);
         }

@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.cli.profile.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class InitProgramTest {
         assertThat(site.run("--add 127.0.0.4 --json").json().toString()).contains("id=4");
 
         assertThat(site.files()).containsAllEntriesOf(before);
-        assertThat(site.files().get("127.0.0.4/data/meta.properties")).contains(clusterId, "node.id=4");
+        assertThat(site.files().get("127.0.0.4/empty-data/meta.properties")).contains(clusterId, "node.id=4");
         site.checkNode("127.0.0.4");
     }
 
@@ -82,6 +83,33 @@ class InitProgramTest {
 
         assertThat(site.files()).containsAllEntriesOf(before).containsValue(former);
         site.checkNode("127.0.0.2");
+    }
+
+    @Test
+    void anotherHostsFolderLeavesTheDataAlone() throws Exception {
+        site.succeed("--hosts one,two,three");
+        assertThat(site.files().get("one/server.properties")).contains("log.dirs=../ottla-data\n");
+
+        EmptyData.moveIfNeeded(site.path("one"), Path.of("../ottla-data"));
+        Map<String, String> before = site.files();
+        EmptyData.moveIfNeeded(site.path("two"), Path.of("../ottla-data"));
+
+        assertThat(site.path("one/empty-data")).doesNotExist();
+        assertThat(before.get("ottla-data/meta.properties")).contains("node.id=1");
+        assertThat(site.files()).isEqualTo(before);
+    }
+
+    @Test
+    void theEmptyDataNeverStandsInForAnUnmountedDisk() throws Exception {
+        site.succeed("--hosts one");
+        Files.createDirectory(site.path("ottla-data"));
+        Files.createSymbolicLink(site.path("ottla-data-link"), site.path("absent"));
+        Files.createDirectory(site.path("mount"));
+
+        for (String place : List.of("../ottla-data", "../ottla-data-link", "../mount/ottla-data", "data")) {
+            assertThatThrownBy(() -> EmptyData.moveIfNeeded(site.path("one"), Path.of(place)))
+                    .hasMessageContaining("is missing or empty");
+        }
     }
 
     @Test

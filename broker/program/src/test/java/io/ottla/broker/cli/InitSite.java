@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.cli.profile.LauncherSource;
 import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.config.GivenKeys;
@@ -68,10 +69,11 @@ record InitSite(Path folder) {
     }
 
     /** Checks a host's settings and certificate as a start does, and as OpenSSL's clients do. */
-    void checkNode(String host) throws IOException, InterruptedException {
+    void checkNode(String host) throws Exception {
         Map<String, String> keys = new TreeMap<>(
                 PropertiesFile.read(path(host + "/server.properties")).values());
-        keys.replaceAll((key, value) -> value.replaceAll("^data$|\\w+\\.(pem|properties)", path(host) + "/$0"));
+        keys.replaceAll((key, value) -> value.replaceAll("^\\.\\./.*|\\w+\\.(pem|properties)", path(host) + "/$0"));
+        EmptyData.moveIfNeeded(path(host), Path.of(keys.get("log.dirs")));
         assertThat(TrialStart.ofFile(GivenKeys.of(keys))).isEqualTo(new TrialStart(List.of(), List.of()));
         new OpenSsl(path(host))
                 .run("openssl verify -purpose sslserver -CAfile ../ca.pem -untrusted node.pem "

@@ -231,7 +231,7 @@ public final class Setup {
 
     private void format(Path node, Roster roster, Member member, FirstVoters voters, List<FirstUser> users)
             throws IOException {
-        Path data = node.resolve("data");
+        Path data = node.resolve(EmptyData.NAME);
         FormatSettings settings = new FormatSettings(
                 member.nodeId(),
                 true,

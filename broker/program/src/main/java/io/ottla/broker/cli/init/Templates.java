@@ -77,12 +77,15 @@ record Templates(Roster roster) {
         boolean isController = roster.controllers().contains(host);
         // A machine may know its own name as a loopback address, and a container may not have the address at all.
         String bound = host.matches("localhost|::1|127(\\.\\d+){3}") ? host : "0.0.0.0";
+        // Nodes on loopback addresses share a machine.
+        String data = EmptyData.NAME_IN_USE + (bound.startsWith("127.") ? "-" + host : "");
         return """
-            # The paths are relative: start the node in the folder that has node.pem and data.
+            # The paths are relative: start the node in the folder that has node.pem.
             node.id=%s
             process.roles=%s
             controller.quorum.bootstrap.servers=%s
-            log.dirs=data
+            # The first start moves empty-data there, so a new copy of this folder leaves the records alone.
+            log.dirs=../%s
             default.replication.factor=%s
             min.insync.replicas=%s
 
@@ -103,6 +106,7 @@ record Templates(Roster roster) {
                         roster.controllers().stream()
                                 .map(each -> roster.forControllers(each).toString())
                                 .collect(Collectors.joining(",")),
+                        data,
                         roster.replicas(),
                         roster.survivesAFailure() ? 2 : 1,
                         listeners(bound, isController),
