@@ -123,6 +123,7 @@ final class ReplicationWiring implements BrokerPart {
                 limits,
                 idle,
                 network.server()::loop,
+                network.server()::catchUpLoop,
                 loop -> new LeaderCalls(
                         answers.noting(loop.connections(peers, node.random())),
                         brokers::addressOf,

@@ -81,9 +81,17 @@ final class IoLoops {
                 .orElseThrow();
     }
 
-    /** Returns a different loop for each index, as far as the limit allows. The limit is at least two, for copies. */
+    /** Returns a different loop for each index, as far as the limit allows. */
     IoLoop at(int index) {
-        int wanted = index % Math.max(2, max);
+        return started(index % max);
+    }
+
+    /** Like {@link #at}, but avoids the first loop, even if the limit is one. */
+    IoLoop besideFirst(int index) {
+        return started(1 + index % Math.max(1, max - 1));
+    }
+
+    private IoLoop started(int wanted) {
         State now = state.get();
         try {
             while (now.loops().size() <= wanted && !now.hasEnded()) {

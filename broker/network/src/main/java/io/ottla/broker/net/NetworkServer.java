@@ -162,6 +162,11 @@ public final class NetworkServer implements AutoCloseable {
         return loops.at(index).eventLoop();
     }
 
+    /** A loop for copying history. It is not the first one, which serves all clients of a quiet broker. */
+    public EventLoop catchUpLoop(int index) {
+        return loops.besideFirst(index).eventLoop();
+    }
+
     IoLoops loops() {
         return loops;
     }

@@ -63,8 +63,11 @@ class IoLoopsTest {
     @Test
     void aServerWithOneLoopHasASecondOneOnlyForCopies() throws IOException {
         try (TestServer small = new TestServer(1, 1)) {
-            EventLoop second = small.loops().at(1).eventLoop();
-            assertThat(List.of(small.loops().inTurn(), small.loops().inTurn())).doesNotContain(second);
+            IoLoops loops = small.loops();
+            IoLoop second = loops.besideFirst(0);
+            assertThat(loops.besideFirst(1)).isSameAs(second);
+            assertThat(List.of(loops.inTurn(), loops.inTurn(), loops.at(1).eventLoop()))
+                    .doesNotContain(second.eventLoop());
         }
     }
 

@@ -27,6 +27,11 @@ public interface Server extends AutoCloseable {
         return loop();
     }
 
+    /** Like {@link #loop(int)}, for replicas that catch up. */
+    default PeerLoop catchUpLoop(int index) {
+        return loop(index + 1);
+    }
+
     /** Reports connections and requests to these probes. Called before {@link #serve}. */
     void reportTo(NetworkProbe network, RequestProbe requests);
 

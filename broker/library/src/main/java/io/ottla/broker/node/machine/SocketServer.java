@@ -84,6 +84,11 @@ final class SocketServer implements Server, RequestHandler {
     }
 
     @Override
+    public PeerLoop catchUpLoop(int index) {
+        return new SocketLoop(server.catchUpLoop(index), server.buffers());
+    }
+
+    @Override
     public void reportTo(NetworkProbe network, RequestProbe requests) {
         server.reportTo(network);
         probe = requests;

@@ -50,6 +50,11 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
     }
 
     @Override
+    public PeerLoop catchUpLoop(int index) {
+        return new Loop(real.catchUpLoop(index), cable);
+    }
+
+    @Override
     public List<BoundListener> listeners() {
         return real.listeners();
     }

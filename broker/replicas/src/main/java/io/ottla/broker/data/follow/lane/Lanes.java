@@ -17,6 +17,7 @@ public final class Lanes implements AutoCloseable {
     private final LaneLimits limits;
     private final IdleWait idle;
     private final IntFunction<PeerLoop> loops;
+    private final IntFunction<PeerLoop> catchUpLoops;
     private final Function<PeerLoop, LeaderCalls> connect;
     private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
     private final Map<Key, Lane> lanes = new ConcurrentHashMap<>();
@@ -40,17 +41,22 @@ public final class Lanes implements AutoCloseable {
      * @param connect returns new connections
      */
     public Lanes(
-            LaneLimits limits, IdleWait idle, IntFunction<PeerLoop> loops, Function<PeerLoop, LeaderCalls> connect) {
+            LaneLimits limits,
+            IdleWait idle,
+            IntFunction<PeerLoop> loops,
+            IntFunction<PeerLoop> catchUpLoops,
+            Function<PeerLoop, LeaderCalls> connect) {
         this.limits = limits;
         this.idle = idle;
         this.loops = loops;
+        this.catchUpLoops = catchUpLoops;
         this.connect = connect;
     }
 
-    /** The lanes for replicas that catch up. They avoid the first loop, which serves all clients of a quiet broker. */
+    /** The lanes for replicas that catch up. */
     public Lanes forCatchUp() {
         Lanes apart = catchUp.updateAndGet(made ->
-                made != null ? made : new Lanes(limits.forCatchUp(), idle, index -> loops.apply(index + 1), connect));
+                made != null ? made : new Lanes(limits.forCatchUp(), idle, catchUpLoops, catchUpLoops, connect));
         if (isClosed) {
             apart.close();
         }

@@ -30,6 +30,7 @@ public final class ManualLoop implements PeerLoop {
                 LaneLimits.of(1, shards, 2_000),
                 IdleWait.of(30_000, 30_000, leader -> leadersCanBeHurried),
                 index -> this,
+                index -> this,
                 loop -> new LeaderCalls(
                         peers.get(), id -> Optional.of(new PeerAddress("leader", 1)), 1, brokerEpoch, 30_000));
     }
