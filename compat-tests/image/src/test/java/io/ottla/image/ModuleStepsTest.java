@@ -7,7 +7,8 @@ import io.ottla.testkit.FreePorts;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
@@ -19,14 +20,17 @@ import org.testcontainers.utility.MountableFile;
  */
 @Cell(client = "Steps of other Testcontainers modules", target = TargetKind.OTTLA, isLong = true)
 class ModuleStepsTest {
+    static List<Arguments> modules() {
+        return List.of(
+                Arguments.of("go", "/usr/sbin/testcontainers_start.sh", 9093, "Transitioning from RECOVERY to RUNNING"),
+                Arguments.of("python-zookeeper", "/tc-start.sh", 9093, "[KafkaServer id=1] started"),
+                Arguments.of("python-kraft", "/tc-start.sh", 9093, "Kafka Server started"),
+                Arguments.of("dotnet-apache", "/testcontainers.sh", 9092, "Transitioning from RECOVERY to RUNNING"),
+                Arguments.of("dotnet-confluent", "/testcontainers.sh", 9092, "[KafkaServer id=1] started"));
+    }
+
     @ParameterizedTest(name = "{0}", quoteTextArguments = false)
-    @CsvSource(delimiter = '|', textBlock = """
-        go               | /usr/sbin/testcontainers_start.sh | 9093 | Transitioning from RECOVERY to RUNNING
-        python-zookeeper | /tc-start.sh                      | 9093 | [KafkaServer id=1] started
-        python-kraft     | /tc-start.sh                      | 9093 | Kafka Server started
-        dotnet-apache    | /testcontainers.sh                | 9092 | Transitioning from RECOVERY to RUNNING
-        dotnet-confluent | /testcontainers.sh                | 9092 | [KafkaServer id=1] started
-        """)
+    @MethodSource("modules")
     void theBrokerServesAfterTheAwaitedLine(String module, String script, int port, String line) {
         int published = FreePorts.pick();
         String address = "127.0.0.1:" + published;
