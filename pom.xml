@@ -4,7 +4,7 @@
 
   <groupId>io.ottla</groupId>
   <artifactId>ottla</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>Ottla</name>
   <description>A broker that speaks the Apache Kafka protocol.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-example-junit</artifactId>
@@ -19,7 +19,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -42,13 +42,13 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

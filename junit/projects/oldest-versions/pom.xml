@@ -4,7 +4,7 @@
   <!-- This project has no parent. It uses the oldest versions that docs/testing.md promises, with SLF4J 1.7. -->
   <groupId>com.example</groupId>
   <artifactId>orders-with-oldest-versions</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <name>Ottla :: junit in a project with the oldest versions</name>
 
   <properties>
@@ -25,7 +25,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <groupId>com.example</groupId>
   <artifactId>orders-with-spring-boot-3</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <name>Ottla :: junit in a project with Spring Boot 3</name>
 
   <properties>
@@ -33,13 +33,13 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit-spring</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <groupId>com.example</groupId>
   <artifactId>orders-with-spring-versions</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
 
   <properties>
     <java.version>17</java.version>
@@ -40,7 +40,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit-spring</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
