@@ -13,6 +13,26 @@
   <packaging>pom</packaging>
   <name>Ottla :: style</name>
 
+  <properties>
+    <style.phase>none</style.phase>
+  </properties>
+
+  <profiles>
+    <profile>
+      <!-- The first check of a clone takes minutes, so a build without this profile only tests. -->
+      <id>style</id>
+      <activation>
+        <property>
+          <name>env.CHECK_STYLE</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <style.phase>verify</style.phase>
+      </properties>
+    </profile>
+  </profiles>
+
   <build>
     <directory>target/style</directory>
     <plugins>
@@ -39,7 +59,7 @@
             <goals>
               <goal>check</goal>
             </goals>
-            <phase>verify</phase>
+            <phase>${style.phase}</phase>
           </execution>
         </executions>
       </plugin>
@@ -61,7 +81,7 @@
             <goals>
               <goal>check</goal>
             </goals>
-            <phase>verify</phase>
+            <phase>${style.phase}</phase>
           </execution>
         </executions>
       </plugin>

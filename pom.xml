@@ -406,8 +406,6 @@
         <ottla.tier>full</ottla.tier>
         <tier.tags>(full | seeded) &amp; !long</tier.tags>
         <tier.compat.tags>!quick &amp; !long &amp; !matrix</tier.compat.tags>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <!-- Many tests of this tier wait for a timer or another process. -->
         <tier.forks>3</tier.forks>
       </properties>

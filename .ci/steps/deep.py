@@ -14,7 +14,6 @@ from step import Step
 from suite import Suite
 
 VERIFY = [*KEEP_BUILD, *MAVEN.split(), "verify", "-Plong"]
-NO_STYLE = ["-Dspotless.check.skip", "-Dcheckstyle.skip"]
 
 MANY_FAULTS = [
     "-Dcompat.targets=ottla,reference", "-Dcluster.kills=20", "-Dcluster.cuts=10", "-Dquorum.kills=20", "-Dquorum.cuts=10",
@@ -97,7 +96,7 @@ def tests() -> Iterator[Step]:
     # Surefire's default, which any other value replaces.
     taken = ["**/*$*"]
     for name, classes in CLASSES.items():
-        options = [*NO_STYLE, *MANY_FAULTS, f"-Dsurefire.includes={','.join(patterns(classes))}"]
+        options = [*MANY_FAULTS, f"-Dsurefire.includes={','.join(patterns(classes))}"]
         options.append(f"-Dsurefire.excludes={','.join(taken)}")
         if name in PARTS:
             yield from (maven(f"tests/{name}/{part}", [*options, option]) for part, option in PARTS[name].items())
