@@ -1,13 +1,12 @@
 """The commands that the steps of .ci/long and .ci/deep are made of."""
 
-import os
 import sys
 
 from junit import CLASS_PATH
 from step import ALONE, BACKGROUND, Step
 
 # The first build has emptied the folders of libraries. Doing so again would delete the class archives.
-KEEP_BUILD = ["env", f"MAVEN_OPTS={os.environ.get('MAVEN_OPTS', '')} -Dmaven.clean.skip=true"]
+KEEP_BUILD = ["sh", "-c", 'exec env "MAVEN_OPTS=${MAVEN_OPTS:-} -Dmaven.clean.skip=true" "$@"', "sh"]
 MAVEN = "mvn --batch-mode --no-transfer-progress"
 JUNIT = [sys.executable, "-B", ".ci/steps/junit.py"]
 

@@ -1,10 +1,7 @@
-"""The results of steps, kept in a folder, and the state of the sources that each result is about."""
+"""The results of steps, kept in a folder."""
 
 import dataclasses
-import hashlib
 import json
-import os
-import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -12,28 +9,6 @@ PASSED = "passed"
 FAILED = "failed"
 TIMED_OUT = "timed out"
 INTERRUPTED = "interrupted"
-
-
-def sources_of(checkout: Path) -> str:
-    """Returns the commit. If the checkout differs from it, a plus and a digest of the differences follow."""
-
-    def git(*arguments: str) -> bytes:
-        return subprocess.run(["git", *arguments], cwd=checkout, check=True, stdout=subprocess.PIPE).stdout
-
-    changes = git("diff", "--binary", "--no-ext-diff", "HEAD")
-    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0"):
-        file = checkout / os.fsdecode(name)
-        if file.is_file():
-            changes += name + hashlib.sha256(file.read_bytes()).digest()
-    commit = git("rev-parse", "HEAD").decode()[:9]
-    return f"{commit}+{hashlib.sha256(changes).hexdigest()[:6]}" if changes else commit
-
-
-def last_write_in(checkout: Path) -> int:
-    """Returns the time of the last change to a tracked file, in nanoseconds."""
-    names = subprocess.check_output(["git", "ls-files", "-z"], cwd=checkout).split(b"\0")
-    files = (checkout / os.fsdecode(name) for name in names)
-    return max(file.stat().st_mtime_ns for file in files if file.is_file())
 
 
 @dataclass(frozen=True)
@@ -47,6 +22,10 @@ class Attempt:
     result: str = INTERRUPTED
     seconds: int = 0
     note: str = ""
+    product: str = ""
+    """The digest of the product's files."""
+    tests: str = ""
+    """The digest of the step's command and own files."""
 
     def has_failed(self) -> bool:
         return self.result in (FAILED, TIMED_OUT)

@@ -6,11 +6,14 @@ other tests are left to .ci/run, and the largest forms to .ci/deep.
 
 import sys
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
 
 from commands import BUILD, JUNIT, in_virtual_time, script, soak
 from junit import CHECKOUT
+from own_files import OwnFiles
 from runner import main
+from sources import Sources
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
@@ -105,6 +108,27 @@ SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "Backup": 200, "OrderedQu
 ON_OTHER_DISKS = "ottla.storage.* controller.driver.* data.logs.* data.cleaner.*"
 UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
 
+KAFKA = "compat-tests/reference/*"
+MATRIX = f"{KAFKA} compat-tests/allowed/* */matrix/MatrixMain.java"
+CONTAINERS = "compat-tests/image/*/containers.conf"
+
+# The files of steps that neither their commands nor their classes name. Both sides are patterns.
+FURTHER_FILES = {
+    "tests/*": KAFKA,
+    "kafka/*": KAFKA,
+    "tests/bucket": ".ci/install-seaweedfs",
+    "soak": "bench/run",
+    "laptops/wine": ".ci/wine-java .ci/steps/junit.py",
+    "matrix/clients": f"{MATRIX} compat-tests/clients/* compat-tests/image/* */KcatTest.java",
+    "matrix/applications": f"{MATRIX} compat-tests/applications/* junit/examples/*",
+    "matrix/console": "compat-tests/console/*",
+    "matrix/spring": "junit/projects/spring-versions/*",
+    "matrix/python-example": "junit/examples/python/*",
+    "packages/release": f"{CONTAINERS} README.md junit/projects/oldest-versions/* junit/projects/src/*",
+    "packages/projects": "junit/projects/libraries/*",
+    "packages/kinds": f"{CONTAINERS} package/try* docs/secured-cluster.md",
+}
+
 # Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
 FIRST_SEED = 1
 
@@ -184,6 +208,11 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
     yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1)
 
 
+def with_own_files(step: Step, files: OwnFiles) -> Step:
+    patterns = " ".join(further for names, further in FURTHER_FILES.items() if fnmatchcase(step.name, names)).split()
+    return replace(step, own_files=files.of(step.command(FIRST_SEED), patterns))
+
+
 def steps() -> list[Step]:
     suite = Suite(CHECKOUT)
     listed = [
@@ -200,7 +229,8 @@ def steps() -> list[Step]:
         Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
-    return sorted(listed, key=lambda step: -step.places)
+    files = OwnFiles(Sources(CHECKOUT))
+    return [with_own_files(step, files) for step in sorted(listed, key=lambda step: -step.places)]
 
 
 if __name__ == "__main__":

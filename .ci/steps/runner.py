@@ -1,4 +1,7 @@
-"""Runs the steps that have yet to pass on the present sources, and prints a table of all steps."""
+"""Runs the steps that have yet to pass, and prints a table of all steps.
+
+A result counts as long as the product's sources and the step's own tests are unchanged.
+"""
 
 import argparse
 import contextlib
@@ -14,7 +17,8 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from datetime import datetime, timezone
 from pathlib import Path
 
-from journal import INTERRUPTED, PASSED, Attempt, Journal, last_write_in, sources_of
+from journal import INTERRUPTED, PASSED, Attempt, Journal
+from sources import Sources
 from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
@@ -29,20 +33,21 @@ class Run:
         self.build = build
         self.seed = seed
         # The steps were planned for these sources. Others may have more tests.
-        self.sources = sources_of(checkout)
+        self.sources = Sources(checkout)
+        self.build_stamp = self.sources.build_stamp()
         self.stop = threading.Event()
         # 'mvn clean' deletes this mark with the build.
         self.mark = checkout / "target" / "built-for-steps"
 
-    def latest(self, step: Step, sources: str) -> Attempt | None:
-        """Returns the last attempt on these sources, or else the last of all."""
+    def latest(self, step: Step, sources: Sources) -> Attempt | None:
+        """Returns the last attempt that counts for these sources, or else the last of all."""
         attempts = self.journal.attempts(step.name)
-        attempts = [attempt for attempt in attempts if attempt.sources == sources] or attempts
+        attempts = [attempt for attempt in attempts if not outdated(attempt, step, sources)] or attempts
         return attempts[-1] if attempts else None
 
-    def has_passed(self, step: Step, sources: str) -> bool:
+    def has_passed(self, step: Step, sources: Sources) -> bool:
         latest = self.latest(step, sources)
-        return latest is not None and latest.result == PASSED and latest.sources == sources
+        return latest is not None and latest.result == PASSED and not outdated(latest, step, sources)
 
     def run_all(self, steps: list[Step], repeated: list[str]) -> None:
         """Begins with the steps that have no result. The failed ones follow, and then those of other sources."""
@@ -57,7 +62,7 @@ class Run:
             try:
                 while waiting or running:
                     step = next_to_start(waiting, list(running.values()))
-                    if waiting and sources_of(self.checkout) != self.sources:
+                    if waiting and Sources(self.checkout).build_stamp() != self.build_stamp:
                         say("the sources have changed, so no further step starts; run the command again")
                         waiting.clear()
                     elif step and self.is_built():
@@ -83,18 +88,14 @@ class Run:
                 self.attempt(step)
 
     def is_built(self) -> bool:
-        return self.mark.exists() and self.mark.read_text() == self.build_stamp()
-
-    def build_stamp(self) -> str:
-        """Changes even if the sources were changed and put back, since Maven may have built the others meanwhile."""
-        return f"{self.sources} {last_write_in(self.checkout)}"
+        return self.mark.exists() and self.mark.read_text() == self.build_stamp
 
     def run_build(self) -> bool:
         self.mark.unlink(missing_ok=True)
         if self.attempt(self.build).result != PASSED:
             return False
         self.mark.parent.mkdir(exist_ok=True)
-        self.mark.write_text(self.build_stamp())
+        self.mark.write_text(self.build_stamp)
         return True
 
     def seed_for(self, step: Step) -> int:
@@ -108,43 +109,52 @@ class Run:
 
     def attempt(self, step: Step) -> Attempt:
         begun = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%S.%fZ")
-        attempt = Attempt(step.name, begun, self.sources, self.seed_for(step))
+        sources = Sources(self.checkout)
+        attempt = Attempt(
+            step.name, begun, sources.name, self.seed_for(step), product=sources.product_digest, tests=step.digest(sources))
         log = self.journal.log_of(attempt)
         self.journal.store(attempt)
         say(f"{time.strftime('%H:%M')} {step.name}: {log}")
         begun_s = time.monotonic()
         result, note = step.run(attempt.seed, self.checkout, log, self.stop)
-        sources = attempt.sources if sources_of(self.checkout) == attempt.sources else attempt.sources + "+edited"
+        if outdated(attempt, step, Sources(self.checkout)):
+            attempt = dataclasses.replace(attempt, sources=f"{attempt.sources}+edited", tests="")
         seconds = round(time.monotonic() - begun_s)
-        attempt = dataclasses.replace(attempt, sources=sources, result=result, seconds=seconds, note=note)
+        attempt = dataclasses.replace(attempt, result=result, seconds=seconds, note=note)
         self.journal.store(attempt)
         shown = log.read_text(errors="replace").splitlines()[-SHOWN_LINES:] if attempt.has_failed() else []
         say(*shown, f"{time.strftime('%H:%M')} {step.name}: {result} after {seconds} s")
         return attempt
 
-    def row(self, step: Step, sources: str) -> list[str]:
+    def row(self, step: Step, sources: Sources) -> list[str]:
         latest = self.latest(step, sources)
         if latest is None:
             return [step.name, "not run", "", "", "", ""]
         with locked(self.journal.lock_of(step.name)) as is_idle:
             result = "running" if latest.result == INTERRUPTED and not is_idle else latest.result
-        if "+" in latest.sources:
-            result += " on a changed tree" if latest.sources == sources else " on another changed tree"
-        elif latest.sources != sources:
-            result += " without the changes" if sources.startswith(latest.sources) else " on another commit"
-        earlier = [one for one in self.journal.attempts(step.name) if one.sources == latest.sources and one != latest]
+        result += outdated(latest, step, sources)
+        attempts = self.journal.attempts(step.name)
+        earlier = [one for one in attempts if (one.product, one.tests) == (latest.product, latest.tests) and one != latest]
         failures = sum(one.has_failed() for one in earlier)
         notes = [latest.note, f"earlier failures on the same sources: {failures}" if failures else ""]
         duration = f"{latest.seconds // 60}:{latest.seconds % 60:02}"
         return [step.name, result, latest.sources, str(latest.seed), duration, "; ".join(filter(None, notes))]
 
     def print_table(self, steps: list[Step]) -> None:
-        sources = sources_of(self.checkout)
+        sources = Sources(self.checkout)
         rows = [["step", "result", "commit", "seed", "time", "note"], *(self.row(step, sources) for step in steps)]
         widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
         for row in rows:
             print("  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip())
-        print(f"{sum(self.has_passed(step, sources) for step in steps)} of {len(steps)} steps have passed on {sources}")
+        passed = sum(self.has_passed(step, sources) for step in steps)
+        print(f"{passed} of {len(steps)} steps have passed on the product and the tests of {sources.name}")
+
+
+def outdated(attempt: Attempt, step: Step, sources: Sources) -> str:
+    """Returns why an attempt does not count for these sources, or an empty text if it counts."""
+    if attempt.product != sources.product_digest:
+        return " on other product code"
+    return "" if attempt.tests == step.digest(sources) else " with other tests"
 
 
 def next_to_start(waiting: list[Step], running: list[Step]) -> Step | None:
@@ -210,7 +220,7 @@ def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/lon
             sys.exit("steps are running in this checkout; use a second one, with the same --results")
         try:
             run.run_all(chosen, repeated=options.names)
-            sources = sources_of(checkout)
+            sources = Sources(checkout)
             status = 0 if all(run.has_passed(step, sources) for step in chosen) else 1
         except KeyboardInterrupt:
             status = 130

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from journal import FAILED, INTERRUPTED, PASSED, TIMED_OUT
+from sources import Sources
 
 GRACE_S = 20
 POLL_S = 0.02
@@ -43,6 +44,11 @@ class Step:
     places: int = ALONE
     seed: int | None = None
     """The seed of a step that gets no fresh one."""
+    own_files: frozenset[str] | None = None
+    """The files outside the product that the result depends on. By default, these are all."""
+
+    def digest(self, sources: Sources) -> str:
+        return sources.digest(sources.states if self.own_files is None else self.own_files, *self.command(self.seed or 0))
 
     def fits_beside(self, running: list["Step"]) -> bool:
         places = [step.places for step in (self, *running)]

@@ -6,9 +6,11 @@ from fnmatch import fnmatchcase
 
 import plan
 from junit import CHECKOUT, unlisted_skips
+from sources import Sources, matching
 from suite import Suite
 
 SUITE = Suite(CHECKOUT)
+SOURCES = Sources(CHECKOUT)
 STEPS = plan.steps()
 CHOSEN = {word for step in STEPS if not step.name.startswith(("kafka/", "laptops/")) for word in step.command(1)}
 
@@ -48,6 +50,33 @@ class Plan(unittest.TestCase):
             self.assertTrue(any(test.matches(pattern) for test in SUITE.tests), pattern)
         self.assertLessEqual(plan.SEEDS.keys(), SUITE.simulations().keys())
         self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
+
+    def test_each_pattern_of_further_files_matches(self) -> None:
+        for names, patterns in plan.FURTHER_FILES.items():
+            # The group "kafka" is empty until a test changes.
+            self.assertTrue(matching(["kafka/any", *(step.name for step in STEPS)], [names]), names)
+            for pattern in patterns.split():
+                self.assertTrue(matching(SOURCES.states, [pattern]), pattern)
+
+    def test_a_file_belongs_to_the_steps_that_use_it(self) -> None:
+        for pattern, expected in {
+            "*/RollingUpgradeTest.java": {"tests/upgrade"},
+            "*/SecuredClusterCases.java": {"tests/secured-cluster"},
+            "docs/secured-cluster.md": {"tests/secured-cluster", "packages/kinds"},
+            "*/soak/Soak.java": {"soak", "tests/other-accidents"},
+            "*/resources/backup/*": {"tests/broker"},
+            "docs/mirrors.md": set(),
+            "compat-tests/console/README.md": set(),
+        }.items():
+            files = matching(SOURCES.states, [pattern])
+            self.assertTrue(files, pattern)
+            users = {step.name for step in STEPS if files.intersection(step.own_files or ())}
+            self.assertEqual(users - matching(users, ["kafka/*"]), expected, pattern)
+
+    def test_all_that_is_shipped_belongs_to_the_product(self) -> None:
+        shipped = [f"{module}*/src/main/*" for module in ("wire", "storage", "controller", "broker", "extensions", "junit/ottla")]
+        shipped += ["pom.xml", "bin/*", "package/build", "package/release", "package/chart/*", "package/debian/*"]
+        self.assertEqual(matching(SOURCES.states, shipped) - SOURCES.product, set())
 
     def test_tests_that_can_run_on_kafka_are_found(self) -> None:
         due = {test.simple_name for test in SUITE.due_on_kafka("no-such-release")}

@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 from runner import next_to_start
+from sources import Sources
 from step import ALONE, BACKGROUND, Step
 
 # A stand-in notes its name and seed in "ran". It then runs the script of its name, if a test has written one.
@@ -21,7 +22,7 @@ from step import Step
 
 def step(name, **more):
     script = f"echo {name} $0 >> ../ran; [ ! -e ../{name[-1]}.sh ] || . ../{name[-1]}.sh"
-    return Step(name, lambda seed: ["sh", "-c", script, str(seed)], **more)
+    return Step(name, lambda seed: ["sh", "-c", script, str(seed)], own_files=frozenset([f"bench/{name[-1]}"]), **more)
 
 steps = [step("one/a"), step("one/b"), step("two/c")]
 if Path("../special").exists():
@@ -47,8 +48,9 @@ class Runner(unittest.TestCase):
         command = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com", *arguments]
         subprocess.run(command, cwd=self.checkout, check=True, capture_output=True)
 
-    def commit(self, text: str) -> None:
-        (self.checkout / "source").write_text(text)
+    def commit(self, text: str, file: str = "source") -> None:
+        (self.checkout / file).parent.mkdir(exist_ok=True)
+        (self.checkout / file).write_text(text)
         self.git("add", ".")
         self.git("commit", "-m", text)
 
@@ -121,24 +123,50 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.long(), (1, ["build"]))
         self.assertEqual(self.long(), (1, ["build"]))
 
-    def test_passes_on_another_commit_are_marked_and_repeated_last(self) -> None:
+    def test_passes_on_other_product_code_are_marked_and_repeated_last(self) -> None:
         self.script("one/b", "exit 1")
         self.long("one")
         self.script("one/b", "")
         self.commit("second")
         self.long("--list")
-        self.assertRegex(self.output, "(?s)one/a +passed on another commit.*0 of 3")
+        self.assertRegex(self.output, "(?s)one/a +passed on other product code.*0 of 3")
         self.assertEqual(self.long(), (0, ["build", "two/c", "one/b", "one/a"]))
+
+    def test_a_changed_test_repeats_only_its_step_and_a_page_repeats_none(self) -> None:
+        self.long()
+        self.commit("a page", "docs/page.md")
+        self.assertEqual(self.long(), (0, []))
+        self.commit("a test", "bench/b")
+        self.long("--list")
+        self.assertRegex(self.output, "(?s)one/b +passed with other tests.*2 of 3")
+        self.assertEqual(self.long(), (0, ["build", "one/b"]))
+
+    def test_a_page_may_change_during_a_run(self) -> None:
+        self.script("one/a", "echo edited > README.md")
+        self.assertEqual(self.long(), (0, ["build", "one/a", "one/b", "two/c"]))
+
+    def test_a_pass_with_uncommitted_changes_does_not_count_for_their_commit(self) -> None:
+        (self.checkout / "source").write_text("second")
+        self.long("two")
+        self.commit("second")
+        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
+
+    def test_a_step_with_another_command_or_fixed_seed_has_other_tests(self) -> None:
+        def step(program: str, seed: int) -> Step:
+            return Step("a", lambda first: [program, str(first)], seed=seed)
+
+        sources = Sources(self.checkout)
+        self.assertEqual(len({one.digest(sources) for one in (step("x", 1), step("x", 1), step("x", 2), step("y", 1))}), 3)
 
     def test_a_changed_tree_is_told_from_its_commit(self) -> None:
         self.long("one/a")
         for name in ("source", "untracked"):
             (self.checkout / name).write_text("changed")
             self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
-            self.assertRegex(self.output, "(?s)one/a +passed without the changes.*two/c +passed on a changed tree")
+            self.assertRegex(self.output, "(?s)one/a +passed on other product code.*two/c +passed +\\w+[+]")
         self.git("stash", "--include-untracked")
         self.long("--list")
-        self.assertRegex(self.output, "(?s)two/c +passed on another changed tree.*1 of 3")
+        self.assertRegex(self.output, "(?s)two/c +passed on other product code.*1 of 3")
 
     def test_a_step_during_which_the_tree_changes_does_not_count(self) -> None:
         self.script("two/c", "echo edited > source")
@@ -148,7 +176,7 @@ class Runner(unittest.TestCase):
         self.assertIn("0 of 3", self.output)
 
     def test_steps_that_were_planned_for_one_commit_do_not_pass_for_the_next(self) -> None:
-        self.script("one/a", "git -c user.name=test -c user.email=test@example.com commit --allow-empty -m second")
+        self.script("one/a", "echo 2 > source; git -c user.name=test -c user.email=test@example.com commit -am second")
         self.assertEqual(self.long(), (1, ["build", "one/a"]))
         self.assertRegex(self.output, "(?s)the sources have changed.*0 of 3")
 

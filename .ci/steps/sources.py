@@ -1,0 +1,55 @@
+"""The state of a checkout's files, and which of them make the product."""
+
+import hashlib
+import os
+import re
+import subprocess
+from collections.abc import Iterable
+from fnmatch import translate
+from pathlib import Path
+
+PAGES = ("*.md", "docs/*", "mkdocs.yml")
+
+# Any other file belongs to the product. So a new kind of file repeats too many steps, never too few.
+TESTS_AND_TOOLS = (
+    "*/src/test/*", "compat-tests/*", "bench/*", "broker/architecture/pom.xml", "broker/simulation/pom.xml",
+    "junit/examples/*", "junit/projects/*", "package/test*", "package/try*",
+    ".ci/*", ".github/*", ".mvn/checkstyle.xml", "pom-style.xml",
+)
+
+
+def matching(files: Iterable[str], patterns: Iterable[str]) -> set[str]:
+    """Returns the files that match a pattern. A star matches slashes too."""
+    return set(filter(re.compile("|".join(map(translate, patterns))).fullmatch, files))
+
+
+class Sources:
+    """The files of a checkout at one moment, by their paths."""
+
+    def __init__(self, checkout: Path) -> None:
+        self.checkout = checkout
+        commit = self.git("rev-parse", "HEAD")[0][:9]
+        entries = (entry.partition("\t") for entry in self.git("ls-tree", "-rz", commit))
+        self.states = {file: blob for blob, _, file in entries}
+        changed = self.git("diff", "-z", "--name-only", "--no-renames", commit)
+        changed += self.git("ls-files", "-z", "--others", "--exclude-standard")
+        # Some steps build the last commit. So a file has another state once its change is committed.
+        for file in changed:
+            content = hashlib.sha256((checkout / file).read_bytes()).hexdigest() if (checkout / file).is_file() else ""
+            self.states[file] = f"{self.states.get(file)}+{content}"
+        self.name = f"{commit}+{self.digest(changed)[:6]}" if changed else commit
+        self.code = self.states.keys() - matching(self.states, PAGES)
+        self.product = self.code - matching(self.code, TESTS_AND_TOOLS)
+        self.product_digest = self.digest(self.product)
+
+    def git(self, *arguments: str) -> list[str]:
+        return list(filter(None, os.fsdecode(subprocess.check_output(["git", *arguments], cwd=self.checkout)).split("\0")))
+
+    def digest(self, files: Iterable[str], *words: str) -> str:
+        lines = [*(f"{file} {self.states.get(file)}" for file in sorted(files)), *words]
+        return hashlib.sha256(os.fsencode("\0".join(lines))).hexdigest()[:16]
+
+    def build_stamp(self) -> str:
+        """Changes even if code was changed and put back, since Maven may have built the other code meanwhile."""
+        files = (self.checkout / file for file in self.code)
+        return f"{self.digest(self.code)} {max(file.stat().st_mtime_ns for file in files if file.is_file())}"
