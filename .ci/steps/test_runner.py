@@ -134,7 +134,7 @@ class Runner(unittest.TestCase):
 
     def test_a_changed_test_repeats_only_its_step_and_a_page_repeats_none(self) -> None:
         self.long()
-        self.commit("a page", "docs/page.md")
+        self.commit("a page", "README.md")
         self.assertEqual(self.long(), (0, []))
         self.commit("a test", "bench/b")
         self.long("--list")
