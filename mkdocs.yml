@@ -87,7 +87,6 @@ nav:
       - Carrying a topic: internals/transfer.md
       - Mirrors: internals/mirrors.md
       - Tiered storage: internals/tiered-storage.md
-      - Migration: internals/moving.md
       - Schema registry: internals/schemas.md
       - Security: internals/security.md
       - Console: internals/console.md
