@@ -69,7 +69,7 @@ public final class ShareFetch {
                     .add(target);
         }
         moveTo(first(), () -> {
-            deadlineMs = first().turn().steadyMs() + terms.maxWaitMs();
+            deadlineMs = first().turn().exactSteadyMs() + terms.maxWaitMs();
             if (terms.minBytes() > 1) {
                 await();
             } else {
@@ -82,6 +82,7 @@ public final class ShareFetch {
         return targets.firstEntry().getKey();
     }
 
+    /** Counts from the start of the burst, as the timers do. */
     private long timeLeftMs() {
         return deadlineMs - first().turn().steadyMs();
     }
@@ -91,7 +92,7 @@ public final class ShareFetch {
     }
 
     private void beginRound(boolean timeIsUp) {
-        mustAnswer = timeIsUp || timeLeftMs() <= 0;
+        mustAnswer = timeIsUp || first().turn().exactSteadyMs() >= deadlineMs;
         deliveries.clear();
         targets.values().forEach(unvisited::addAll);
         visit(first());

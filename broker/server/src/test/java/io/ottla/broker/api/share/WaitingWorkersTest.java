@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.security.acl.GivenRights;
+import io.ottla.broker.shard.StaleBursts;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
@@ -55,6 +56,18 @@ class WaitingWorkersTest {
         assertThat(workers.get(3).waits()).isTrue();
         queue.broker.advance(2);
         assertThat(workers.get(3).acquired()).containsExactly("0:0-0 x4");
+    }
+
+    @Test
+    void theWaitCountsFromTheExactTimeOfTheFetch() {
+        StaleBursts.setExactTime(queue.broker.shards, () -> queue.broker.nowMs() + 300);
+        assertThat(queue.worker(0, 1).fetch(request -> request.maxWaitMs(0)).waits())
+                .isFalse();
+        Worker worker = queue.worker(0, 1).fetch(request -> request.maxWaitMs(500));
+        queue.broker.advance(799);
+        assertThat(worker.waits()).isTrue();
+        queue.broker.advance(2);
+        assertThat(worker.waits()).isFalse();
     }
 
     @Test
