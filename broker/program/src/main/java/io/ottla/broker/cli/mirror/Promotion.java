@@ -69,7 +69,7 @@ public final class Promotion {
     public void rehearse() throws IOException, InterruptedException {
         check();
         if (!open().isEmpty() && !takeStock()) {
-            throw new LastingException("no stock could be taken; 'ottla mirror status' shows the problems");
+            throw new LastingException("no inventory could be taken; 'ottla mirror status' shows the problems");
         }
         say.accept("Nothing was changed.");
     }

@@ -102,6 +102,6 @@ final class Readiness {
                         .stock()
                         .filter(stock -> !stock.isWithin(roundAgeMaxMs)
                                 || !Set.copyOf(stock.topics()).containsAll(topics))
-                        .map(outdated -> "the brokers take stock" + problem));
+                        .map(outdated -> "the brokers take an inventory" + problem));
     }
 }

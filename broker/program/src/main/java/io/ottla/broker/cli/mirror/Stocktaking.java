@@ -132,12 +132,13 @@ final class Stocktaking {
         if (!isTaken) {
             say.accept("It is unknown what stays behind: "
                     + (takesNone(survey)
-                            ? "the broker that copies the offsets is too old to take stock, or the user lacks AlterConfigs on the cluster."
-                            : "the present broker has not been able to take stock at the source."));
+                            ? "the broker that copies the offsets is too old to take an inventory, or the user lacks AlterConfigs on the cluster."
+                            : "the present broker has not been able to take an inventory at the source."));
         } else if (isFresh(survey, cluster.clock().steadyMs())) {
             say.accept(StockLines.arrived(topics, told));
         } else {
-            say.accept("The last stock is " + Words.span(told.ageMs()) + " old. " + StockLines.arrived(topics, told));
+            say.accept(
+                    "The last inventory is " + Words.span(told.ageMs()) + " old. " + StockLines.arrived(topics, told));
         }
         GapLines.OF_MIRROR.notes(remarks).forEach(say);
         return isTaken;
