@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -162,12 +163,14 @@ public final class LogDirs implements AutoCloseable {
      *
      * @param metadataTopic the topic of the metadata log, which is left out
      * @param isOfCluster whether the cluster expects this log on this broker
+     * @param replaces whether the first of two such logs of one partition has replaced the second
      * @param onFailure is told of each folder that cannot be read; the search goes on in the other folders
      * @param readers the threads that read the topic ids
      */
     public record Search(
             String metadataTopic,
             Predicate<FoundPartition> isOfCluster,
+            BiPredicate<FoundPartition, FoundPartition> replaces,
             Consumer<StorageFailure> onFailure,
             Executor readers) {}
 
@@ -180,11 +183,11 @@ public final class LogDirs implements AutoCloseable {
      * point would count as flushed at the next start. So before the caller appends to the log, it must {@link #note
      * note} and {@link #write write} the changed offsets.
      *
-     * @throws DataFolderException when two folders hold the same partition
+     * @throws DataFolderException when two folders hold the same partition, and neither log has replaced the other
      */
     public List<FoundPartition> findPartitions(Search search) throws DataFolderException {
         List<FoundPartition> all = new ArrayList<>();
-        DuplicateLogs duplicates = new DuplicateLogs();
+        DuplicateLogs duplicates = new DuplicateLogs(search.replaces());
         for (LogDir dir : List.copyOf(online)) {
             try {
                 FolderContent content = FolderContent.read(disk, dir, search);
@@ -203,10 +206,9 @@ public final class LogDirs implements AutoCloseable {
     }
 
     private void place(FoundPartition log, DuplicateLogs duplicates) {
-        Optional<LogDir> other = dirOf(log.partition());
-        if (other.isPresent()) {
-            duplicates.add(log, other.get());
-        } else {
+        if (duplicates.admit(log)) {
+            // The log must not inherit the offsets of one that it replaces.
+            placement.remove(log.partition());
             placement.put(log.partition(), log.dir());
         }
     }

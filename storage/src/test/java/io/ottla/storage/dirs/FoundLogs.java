@@ -10,6 +10,7 @@ public final class FoundLogs {
         return dirs.findPartitions(new LogDirs.Search(
                 "__cluster_metadata",
                 any -> true,
+                (log, other) -> false,
                 failure -> {
                     throw failure;
                 },

@@ -152,10 +152,18 @@ final class LogFolderOwner {
                 dirs.futures().settle(name -> status.replicaDirs().isLostReplica(view, name), status::takeOffline);
         List<FoundPartition> known = new ArrayList<>();
         List<FoundPartition> unknown = new ArrayList<>();
+        List<FoundPartition> replaced = new ArrayList<>();
         for (FoundPartition found : find(view)) {
-            (isOfCluster(found, view) ? known : unknown).add(found);
+            if (!isOfCluster(found, view)) {
+                unknown.add(found);
+            } else if (dirs.dirOf(found.partition()).orElse(found.dir()).equals(found.dir())) {
+                known.add(found);
+            } else {
+                replaced.add(found);
+            }
         }
         status.searchEnded();
+        replaced.forEach(former -> ReplacedLogs.setAside(former, dirs, status::failed));
         if (!unknown.isEmpty()) {
             new UnknownLogs(dirs, keeper, this::deleteLater, status::failed).remove(unknown, deletedTopics.get(), view);
         }
@@ -171,7 +179,11 @@ final class LogFolderOwner {
     private List<FoundPartition> find(ClusterView view) {
         try {
             return dirs.findPartitions(new LogDirs.Search(
-                    TopicNames.METADATA_LOG, found -> isOfCluster(found, view), status::takeOffline, recoverers));
+                    TopicNames.METADATA_LOG,
+                    found -> isOfCluster(found, view),
+                    (log, other) -> ReplacedLogs.replaces(log, other, view),
+                    status::takeOffline,
+                    recoverers));
         } catch (DataFolderException unusable) {
             throw new IllegalStateException(unusable.getMessage(), unusable);
         }
