@@ -27,6 +27,8 @@ import org.springframework.kafka.test.core.BrokerAddress;
  * class and not an interface. For use by one thread at a time.
  */
 public class EmbeddedCluster {
+    static final String REGISTRY_URL = "spring.kafka.properties.schema.registry.url";
+
     /** Enough for the groups and transactions of a test, and created faster than fifty. */
     private static final String INTERNAL_PARTITIONS = "5";
 
@@ -35,6 +37,7 @@ public class EmbeddedCluster {
     private final Set<String> topics;
     private final Map<String, String> brokerProperties = new LinkedHashMap<>();
     private final AddressProperties addressProperties = new AddressProperties();
+    private final AddressProperties registryProperty = new AddressProperties();
     private List<Integer> ports;
     private Duration adminTimeout = Duration.ofSeconds(EmbeddedKafkaBroker.DEFAULT_ADMIN_TIMEOUT);
     private String brokerListProperty = "spring.kafka.bootstrap-servers";
@@ -143,8 +146,7 @@ public class EmbeddedCluster {
 
     private void tellAddress() {
         addressProperties.set(EmbeddedKafkaBroker.SPRING_EMBEDDED_KAFKA_BROKERS, getBrokersAsString());
-        cluster.schemaRegistryUrl()
-                .ifPresent(url -> addressProperties.set("spring.kafka.properties.schema.registry.url", url));
+        setRegistryProperty();
         String name = brokerListProperty == null
                 ? System.getProperty(EmbeddedKafkaBroker.BROKER_LIST_PROPERTY)
                 : brokerListProperty;
@@ -153,9 +155,21 @@ public class EmbeddedCluster {
         }
     }
 
+    /** Test classes that run in parallel may call this and {@link #restoreRegistryProperty} at the same time. */
+    synchronized void setRegistryProperty() {
+        if (cluster != null) {
+            cluster.schemaRegistryUrl().ifPresent(url -> registryProperty.set(REGISTRY_URL, url));
+        }
+    }
+
+    synchronized void restoreRegistryProperty() {
+        registryProperty.restore();
+    }
+
     public void destroy() {
         if (cluster != null) {
             addressProperties.restore();
+            restoreRegistryProperty();
             cluster.close();
             cluster = null;
         }

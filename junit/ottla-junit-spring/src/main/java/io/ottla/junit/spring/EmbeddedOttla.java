@@ -50,7 +50,8 @@ public @interface EmbeddedOttla {
 
     /**
      * Whether each broker serves a schema registry, on a free port. The system property {@code
-     * spring.kafka.properties.schema.registry.url} then has the URLs, and Spring Boot gives them to all clients.
+     * spring.kafka.properties.schema.registry.url} then has the URLs while the test class runs, and Spring Boot gives
+     * them to all clients.
      */
     boolean schemas() default false;
 

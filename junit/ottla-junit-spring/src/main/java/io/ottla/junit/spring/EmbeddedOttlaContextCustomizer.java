@@ -27,6 +27,7 @@ record EmbeddedOttlaContextCustomizer(EmbeddedOttla annotation) implements Conte
             beans.registerResolvableDependency(type, onDemand);
         });
         cluster.afterPropertiesSet();
+        RegistryUrlScope.addTo(context, cluster);
         beans.registerSingleton(
                 FaultsEndWithTest.CONTROL_BEAN, cluster.getCluster().control());
         context.addBeanFactoryPostProcessor(new BootConnectionDetails(cluster.getBrokersAsString()));

@@ -16,15 +16,20 @@ final class EmbeddedOttlaContextCustomizerFactory implements ContextCustomizerFa
     @Override
     public ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> configAttributes) {
-        // Spring calls this for each test of a project, also in versions that lack TestContextAnnotationUtils.
-        EmbeddedOttla annotation = Requirements.hasSpring6()
-                ? TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedOttla.class)
-                : AnnotatedElementUtils.findMergedAnnotation(testClass, EmbeddedOttla.class);
+        EmbeddedOttla annotation = annotationOf(testClass);
         if (annotation == null) {
             return null;
         }
         // An error at this point is reported as it is, and not as the cause of a context that has failed to load.
         Requirements.check();
         return new EmbeddedOttlaContextCustomizer(annotation);
+    }
+
+    /** Returns null if the class has none. */
+    static EmbeddedOttla annotationOf(Class<?> testClass) {
+        // This runs for each test of a project, also with versions of Spring that lack TestContextAnnotationUtils.
+        return Requirements.hasSpring6()
+                ? TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedOttla.class)
+                : AnnotatedElementUtils.findMergedAnnotation(testClass, EmbeddedOttla.class);
     }
 }
