@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that the commands, options, variables and kinds of findings of the release 1.0.0 (commit 5d544def7) still
  * exist. {@link #main} took {@code commands-1.0.0.txt} from that release's help, and it is never made anew.
- * {@code commands-1.1.0.txt} has the lines that 1.1.0 adds.
+ * The files of later releases have the lines that they add.
  */
 @Tag("long")
 class ReleasedCommandsTest {
@@ -45,7 +45,7 @@ class ReleasedCommandsTest {
     void eachCommandAndOptionStillExists() throws IOException {
         Set<String> present = names();
 
-        for (String release : List.of("1.0.0", "1.1.0")) {
+        for (String release : List.of("1.0.0", "1.1.0", "1.2.0")) {
             try (InputStream text = getClass().getResourceAsStream("/distribution/commands-" + release + ".txt")) {
                 assertThat(new String(text.readAllBytes(), UTF_8).lines().filter(name -> !present.contains(name)))
                         .isEmpty();

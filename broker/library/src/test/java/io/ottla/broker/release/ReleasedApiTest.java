@@ -46,6 +46,7 @@ class ReleasedApiTest {
         assertThat(PublicApi.missing(getClass(), "/release/api-3.txt")).isEmpty();
         assertThat(PublicApi.missing(getClass(), "/release/api-1.0.0.txt")).isEmpty();
         assertThat(PublicApi.missing(getClass(), "/release/api-1.1.0.txt")).isEmpty();
+        assertThat(PublicApi.missing(getClass(), "/release/api-1.2.0.txt")).isEmpty();
     }
 
     @Test

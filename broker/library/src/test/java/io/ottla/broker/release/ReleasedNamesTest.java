@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Tests that the settings, metrics and routes of the release 1.0.0 (commit 5d544def7) still exist. The lists in
  * {@code resources/release} are never made anew. {@link #main} wrote {@code names-1.0.0.txt} with that release's jars.
- * {@code routes-1.0.0.txt} has the routes in its sources, and this test passes with its jars. The files of 1.1.0
- * have the lines that it adds.
+ * {@code routes-1.0.0.txt} has the routes in its sources, and this test passes with its jars. The files of later
+ * releases have the lines that they add.
  *
  * <p>{@code ReleasedCommandsTest} in {@code compat-tests} has the commands.
  */
@@ -73,7 +73,7 @@ class ReleasedNamesTest {
 
     private static List<String> released(String name) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0")) {
+        for (String release : List.of("1.0.0", "1.1.0", "1.2.0")) {
             try (InputStream text =
                     ReleasedNamesTest.class.getResourceAsStream("/release/" + name + "-" + release + ".txt")) {
                 lines.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());

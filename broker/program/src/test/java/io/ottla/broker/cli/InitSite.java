@@ -68,13 +68,18 @@ record InitSite(Path folder) {
         return files;
     }
 
-    /** Checks a host's settings and certificate as a start does, and as OpenSSL's clients do. */
-    void checkNode(String host) throws Exception {
+    /** Moves a host's empty data as its first start does, and returns its settings with absolute paths. */
+    Map<String, String> prepareNode(String host) throws Exception {
         Map<String, String> keys = new TreeMap<>(
                 PropertiesFile.read(path(host + "/server.properties")).values());
         keys.replaceAll((key, value) -> value.replaceAll("^\\.\\./.*|\\w+\\.(pem|properties)", path(host) + "/$0"));
         EmptyData.moveIfNeeded(path(host), Path.of(keys.get("log.dirs")));
-        assertThat(TrialStart.ofFile(GivenKeys.of(keys))).isEqualTo(new TrialStart(List.of(), List.of()));
+        return keys;
+    }
+
+    /** Checks a host's settings and certificate as a start does, and as OpenSSL's clients do. */
+    void checkNode(String host) throws Exception {
+        assertThat(TrialStart.ofFile(GivenKeys.of(prepareNode(host)))).isEqualTo(new TrialStart(List.of(), List.of()));
         new OpenSsl(path(host))
                 .run("openssl verify -purpose sslserver -CAfile ../ca.pem -untrusted node.pem "
                         + (host.matches("\\d.*") ? "-verify_ip " : "-verify_hostname ") + host + " node.pem");

@@ -6,6 +6,7 @@ import io.ottla.junit.BootstrapServers;
 import io.ottla.junit.ClientProperties;
 import io.ottla.junit.OttlaExtension;
 import io.ottla.junit.OttlaTest;
+import io.ottla.junit.SchemaRegistryUrl;
 import io.ottla.testkit.PublicApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that tests which were compiled against both modules for JUnit still link. {@link #main} wrote
  * {@code api-1.0.0.txt} with the classes of that release. The file is never made anew.
+ * The files of later releases have only the lines that they add.
  */
 class ReleasedJunitApiTest {
     /** Writes the list of a release to the file that the argument names. Put that release's jars first on the class path. */
@@ -25,6 +27,7 @@ class ReleasedJunitApiTest {
                 OttlaExtension.class,
                 BootstrapServers.class,
                 ClientProperties.class,
+                SchemaRegistryUrl.class,
                 EmbeddedOttla.class,
                 OttlaEmbeddedKafkaBroker.class);
         new PublicApi(called, Set.of()).write(Path.of(arguments[0]));
@@ -33,5 +36,6 @@ class ReleasedJunitApiTest {
     @Test
     void eachReleasedSignatureStillExists() throws IOException, ClassNotFoundException {
         assertThat(PublicApi.missing(getClass(), "/release/api-1.0.0.txt")).isEmpty();
+        assertThat(PublicApi.missing(getClass(), "/release/api-1.2.0.txt")).isEmpty();
     }
 }

@@ -1,0 +1,105 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.peer.client.BackupMark;
+import io.ottla.testkit.StoredFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the parts that release 1.2.0 adds to a backup. {@link BackupHistorySample} made the sample, and it is never made anew. */
+@Tag("full")
+@Timeout(300)
+class StoredBackupHistoryTest {
+    @TempDir
+    private Path folder;
+
+    private BackupSite backup;
+
+    @BeforeEach
+    void start() throws IOException {
+        StoredFolders.unpack(getClass().getResourceAsStream("/backup/history-1.2.0.zip"), folder);
+        backup = new BackupSite(folder.resolve("store"), BackupHistorySample.SETTINGS);
+    }
+
+    @AfterEach
+    void stop() {
+        backup.close();
+    }
+
+    @Test
+    void aRestoreNamesTheGapsOfThePoint() throws Exception {
+        assertThat(backup.fail("restore")).contains("--accept topic:_schemas");
+
+        assertThat(backup.succeed("restore", "--accept", "topic:_schemas")).contains("[user:alice]", "[tombstones]");
+
+        assertThat(backup.site.read("orders", "billing")).containsExactly("1=unread");
+        assertThat(backup.read("keys").getLast()).endsWith("=late");
+    }
+
+    @Test
+    void thePointKnowsTheMissingTopicAndTheSlowCopy() throws IOException {
+        Point point = Point.parse(Files.readAllBytes(backup.objects("points").getLast()));
+
+        assertThat(point.outline().stock().neededIds()).containsOnlyKeys("_schemas");
+        assertThat(point.topics())
+                .filteredOn(topic -> topic.logs().getFirst().tail().mayLackTombstones())
+                .map(topic -> topic.name())
+                .containsExactly("keys");
+    }
+
+    @Test
+    void theStatusFindsTheGapsInTheCommittedOffset() throws Exception {
+        backup.site.create("orders", Map.of());
+        String metadata = Files.readString(folder.resolve("offset-metadata.txt"));
+
+        backup.site.commit(BackupMark.GROUP, "orders", new OffsetAndMetadata(0, metadata));
+
+        assertThat(TwoBackupSites.status(backup)).contains("backup-gaps", "topic:_schemas", "passwords");
+    }
+
+    @Test
+    void onlyTheTopicWithALaterRecordNeedsALaterTime() {
+        String time = "--to-datetime=2025-01-06T00:00:00Z";
+
+        assertThat(backup.fail("restore", "--dry-run", "--accept=topic", "--topic=keys", time))
+                .contains("--to-datetime 2025-01-06T00:00:11.030Z");
+        assertThat(backup.succeed("restore", "--dry-run", "--accept=topic", "--topic=orders", time))
+                .contains("The point 2025-01-06");
+    }
+
+    @Test
+    void removedPointsAreBroughtBack() throws Exception {
+        assertThat(backup.succeed("undelete")).contains("4 points");
+
+        assertThat(backup.succeed("validate", "--deep")).contains("6 points");
+        backup.succeed("restore", "--topic", "gone");
+        assertThat(backup.read("gone")).containsExactly("0=old");
+    }
+
+    @Test
+    void sparesStandInForLostIndexes() throws Exception {
+        for (Path index : backup.objects("index")) {
+            Files.delete(index);
+        }
+
+        backup.succeed("restore", "--accept=topic", "--accept-incomplete");
+
+        assertThat(backup.read("orders")).containsExactly("0=read", "1=unread");
+    }
+
+    @Test
+    void theNextRunContinuesTheFullRun() {
+        assertThat(backup.succeed("create")).contains("a run with --full has begun");
+    }
+}
