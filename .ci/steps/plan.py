@@ -30,6 +30,7 @@ OPTIONS = [
     "-Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS",
 ]
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
+CHEAP_SECOND_COMPILER = ["-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500", "-XX:LoopOptsCount=5", "-XX:-DoEscapeAnalysis"]
 
 # Tests without the tag "long" that do more here than in .ci/run, by their tier or by a fresh seed.
 LARGER_HERE = ["MixedTest", "ReleaseUpgradeTest"]
@@ -147,8 +148,10 @@ def choices(test: JavaClass, named: Iterable[str]) -> list[str]:
 
 
 def simulated(name: str, arguments: list[str]) -> Step:
-    # In a run of a few minutes, the second compiler takes more CPU time than it saves.
-    return in_virtual_time(name, ["-XX:TieredStopAtLevel=1", *arguments], FIRST_SEED)
+    # In a run of about a minute, the second compiler takes more CPU time than it saves.
+    takes_minutes = name.removeprefix("sweeps/") in SEEDS or name == "tests/simulated-nodes"
+    compilers = CHEAP_SECOND_COMPILER if takes_minutes else ["-XX:TieredStopAtLevel=1"]
+    return in_virtual_time(name, [*compilers, *arguments], FIRST_SEED)
 
 
 def in_real_time(name: str, group: Group, arguments: list[str]) -> Step:
