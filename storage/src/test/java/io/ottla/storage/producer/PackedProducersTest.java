@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.assertj.core.api.recursive.comparison.ComparingFields;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,8 +48,11 @@ class PackedProducersTest {
             assertThat(map.size()).isEqualTo(model.size());
         }
 
-        model.forEach((id, state) ->
-                assertThat(map.get(id).copy()).usingRecursiveComparison().isEqualTo(state.copy()));
+        model.forEach((id, state) -> assertThat(map.get(id).copy())
+                .usingRecursiveComparison()
+                .withEqualsForType(AppendedBatch::equals, AppendedBatch.class)
+                .withIntrospectionStrategy(ComparingFields.COMPARING_FIELDS)
+                .isEqualTo(state.copy()));
         assertThat(PackedEntries.of(map.all()))
                 .isEqualTo(
                         model.values().stream().map(ProducerState::toSnapshot).toList());

@@ -1,6 +1,7 @@
 package io.ottla.storage.disk.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,6 +25,8 @@ final class Folder {
     /** The changes since the last {@link #force}, in order. The changes of an inner list reach the disk together. */
     private final List<List<Change>> pending = new ArrayList<>();
 
+    private final UsedBytes used = new UsedBytes();
+
     /** @param node the file or folder that has the name from now on; empty when it is deleted */
     private record Change(String name, Optional<Object> node) {
         void applyTo(Map<String, Object> names) {
@@ -44,6 +47,7 @@ final class Folder {
     private Folder(SortedMap<String, Object> names) {
         this.names = names;
         this.durable = new TreeMap<>(names);
+        names.values().forEach(node -> usedBy(node).countIn(used));
     }
 
     Optional<Object> find(String name) {
@@ -51,7 +55,9 @@ final class Folder {
     }
 
     List<String> list() {
-        return names.keySet().stream().sorted().toList();
+        String[] sorted = names.keySet().toArray(String[]::new);
+        Arrays.sort(sorted);
+        return List.of(sorted);
     }
 
     boolean isEmpty() {
@@ -78,8 +84,7 @@ final class Folder {
     }
 
     void force() {
-        durable.clear();
-        durable.putAll(names);
+        pending.forEach(step -> step.forEach(change -> change.applyTo(durable)));
         pending.clear();
     }
 
@@ -94,6 +99,7 @@ final class Folder {
     private Folder copy(IdentityHashMap<Object, Object> copies) {
         Folder copy = emptyLikeThis();
         names.forEach((name, node) -> copy.names.put(name, copyOf(node, copies)));
+        copy.names.values().forEach(node -> usedBy(node).countIn(copy.used));
         durable.forEach((name, node) -> copy.durable.put(name, copyOf(node, copies)));
         for (List<Change> step : pending) {
             copy.pending.add(step.stream()
@@ -135,15 +141,19 @@ final class Folder {
     }
 
     long sizeBytes() {
-        long sum = 0;
-        for (Object node : names.values()) {
-            sum += node instanceof Folder folder ? folder.sizeBytes() : ((Inode) node).size();
-        }
-        return sum;
+        return used.bytes();
+    }
+
+    private static UsedBytes usedBy(Object node) {
+        return node instanceof Folder folder ? folder.used : ((Inode) node).used;
     }
 
     private void change(List<Change> step) {
+        step.forEach(
+                change -> find(change.name()).ifPresent(node -> usedBy(node).leave()));
         step.forEach(change -> change.applyTo(names));
+        step.forEach(
+                change -> find(change.name()).ifPresent(node -> usedBy(node).countIn(used)));
         pending.add(step);
     }
 }

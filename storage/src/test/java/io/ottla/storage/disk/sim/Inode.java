@@ -13,6 +13,8 @@ final class Inode {
     static final int PAGE_BYTES = 4096;
     private static final int SECTOR_BYTES = 512;
 
+    final UsedBytes used = new UsedBytes();
+
     private byte[] cached;
     private int cachedBytes;
     private byte[] durable;
@@ -33,7 +35,7 @@ final class Inode {
 
     private Inode(byte[] content, long nowMs) {
         this.cached = content;
-        this.cachedBytes = content.length;
+        resize(content.length);
         this.durable = content.clone();
         this.durableBytes = content.length;
         this.modifiedMs = nowMs;
@@ -49,6 +51,11 @@ final class Inode {
 
     int size() {
         return cachedBytes;
+    }
+
+    private void resize(int bytes) {
+        cachedBytes = bytes;
+        used.set(bytes);
     }
 
     long modifiedMs() {
@@ -75,7 +82,7 @@ final class Inode {
             Arrays.fill(cached, cachedBytes, (int) position, (byte) 0);
         }
         System.arraycopy(source, 0, cached, (int) position, length);
-        cachedBytes = Math.max(cachedBytes, end);
+        resize(Math.max(cachedBytes, end));
         if (length > 0) {
             dropped.clear((int) position, end);
             dirtyPages.set((int) position / PAGE_BYTES, (end - 1) / PAGE_BYTES + 1);
@@ -86,7 +93,7 @@ final class Inode {
     void truncate(long sizeBytes, long nowMs) {
         if (sizeBytes < cachedBytes) {
             dropped.clear((int) sizeBytes, cachedBytes);
-            cachedBytes = (int) sizeBytes;
+            resize((int) sizeBytes);
             modifiedMs = nowMs;
         }
     }
@@ -134,7 +141,7 @@ final class Inode {
     Inode afterKill() {
         Inode copy = new Inode(modifiedMs);
         copy.cached = Arrays.copyOf(cached, cachedBytes);
-        copy.cachedBytes = cachedBytes;
+        copy.resize(cachedBytes);
         // Both can share this array, because its bytes never change.
         copy.durable = durable;
         copy.durableBytes = durableBytes;

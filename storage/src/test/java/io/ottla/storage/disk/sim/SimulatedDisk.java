@@ -202,6 +202,9 @@ public final class SimulatedDisk implements Disk {
 
     private void checkNamed(Path path) throws IOException {
         checkAlive();
+        if (path.toString().length() * UTF_8_BYTES_MAX <= NAME_BYTES_MAX) {
+            return;
+        }
         for (Path part : path) {
             String name = part.toString();
             boolean mayBeTooLong = name.length() * UTF_8_BYTES_MAX > NAME_BYTES_MAX;

@@ -4,6 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
@@ -35,7 +36,8 @@ final class Volume implements Disk {
     public DiskFile open(Path file, Mode mode) throws IOException {
         Folder folder = parent(file);
         String name = name(file);
-        boolean isNew = folder.find(name).isEmpty();
+        Optional<Object> found = folder.find(name);
+        boolean isNew = found.isEmpty();
         if (mode == Mode.CREATE || (mode == Mode.WRITE && !isNew)) {
             disk.checkWritable("write", file);
         }
@@ -43,7 +45,7 @@ final class Volume implements Disk {
             checkNewName(name, file);
             disk.begin(Operation.CREATE, file, () -> folder.put(name, new Inode(disk.nowMs())));
         }
-        return new SimulatedFile(disk, file, inode(file));
+        return new SimulatedFile(disk, file, found.orElse("") instanceof Inode known ? known : inode(file));
     }
 
     private void checkNewName(String name, Path path) throws IOException {
@@ -147,17 +149,23 @@ final class Volume implements Disk {
         return locks.add(file) ? Optional.of(() -> locks.remove(file)) : Optional.empty();
     }
 
+    /** Splits the text of the path, which costs much less than its iterator. */
     private Optional<Object> find(Path path) {
+        String text = path.toAbsolutePath().toString();
         Object at = root;
-        for (Path part : path.toAbsolutePath()) {
+        int from = text.indexOf(File.separatorChar) + 1;
+        while (from < text.length()) {
             if (!(at instanceof Folder folder)) {
                 return Optional.empty();
             }
-            Optional<Object> next = folder.find(part.toString());
+            int separator = text.indexOf(File.separatorChar, from);
+            int to = separator < 0 ? text.length() : separator;
+            Optional<Object> next = folder.find(text.substring(from, to));
             if (next.isEmpty()) {
                 return next;
             }
             at = next.get();
+            from = to + 1;
         }
         return Optional.of(at);
     }
@@ -191,6 +199,7 @@ final class Volume implements Disk {
     }
 
     private static String name(Path path) {
-        return path.getFileName().toString();
+        String text = path.toString();
+        return text.substring(text.lastIndexOf(File.separatorChar) + 1);
     }
 }

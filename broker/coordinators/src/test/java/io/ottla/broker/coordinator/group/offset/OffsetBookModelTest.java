@@ -75,9 +75,7 @@ class OffsetBookModelTest {
     }
 
     private void remove(OffsetCommitKey key) {
-        history.stream()
-                .filter(written -> written.key.equals(key))
-                .forEach(written -> written.fate = Written.Fate.VOID);
+        history.removeIf(written -> written.key.equals(key));
         book.apply(key, null);
     }
 
