@@ -27,8 +27,18 @@ final class DiskSpeed {
         return !timesMs.isEmpty();
     }
 
+    /** True if writes or syncs are slow. Slow reads hold up only the pools. */
+    boolean delaysChanges() {
+        return isAnySlow() && (isSlow(Operation.WRITE) || isSlow(Operation.FORCE));
+    }
+
     boolean isSlow(Operation operation) {
-        return isAnySlow() && timesMs.keySet().stream().anyMatch(calls -> calls.operation() == operation);
+        for (Calls calls : timesMs.keySet()) {
+            if (calls.operation() == operation) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Called within each call to the disk. Returns its time. */

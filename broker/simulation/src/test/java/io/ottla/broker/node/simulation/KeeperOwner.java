@@ -23,6 +23,6 @@ final class KeeperOwner extends Owner {
 
     @Override
     void work() {
-        waits.work(tasks::work, speed.isAnySlow());
+        waits.work(tasks::work, speed.delaysChanges());
     }
 }

@@ -82,7 +82,8 @@ record PartitionFiles(PartitionId id, SimulatedCluster cluster) {
     /** At the end of a move between data folders, the copy is the only log for a moment. */
     private boolean isOwnFolder(Path folder) {
         String name = folder.getFileName().toString();
-        return name.startsWith(id.folderName()) && (name.equals(id.folderName()) || name.endsWith("-future"));
+        String own = id.folderName();
+        return name.startsWith(own) && (name.equals(own) || name.endsWith("-future"));
     }
 
     private boolean isSetAside(Path folder) {

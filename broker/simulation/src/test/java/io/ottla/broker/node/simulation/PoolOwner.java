@@ -56,6 +56,10 @@ final class PoolOwner extends Owner {
         }
     }
 
+    boolean hasThreads() {
+        return !threads.isEmpty();
+    }
+
     List<DiskWaits> threads() {
         return List.copyOf(threads);
     }

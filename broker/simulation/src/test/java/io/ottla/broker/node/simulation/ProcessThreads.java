@@ -37,6 +37,10 @@ final class ProcessThreads implements Threads {
     private final List<Owner> owners = new ArrayList<>();
     private final List<ShardOwner> dataShards = new ArrayList<>();
     private final List<MainThread> waiters = new ArrayList<>();
+
+    /** The waits of the shards, the keeper and the controller. */
+    private final List<DiskWaits> ownWaits = new ArrayList<>();
+
     private final KeeperOwner keeper;
     private final PoolOwner pools;
     private Optional<ControllerOwner> controller = Optional.empty();
@@ -51,6 +55,7 @@ final class ProcessThreads implements Threads {
         main = add(new MainThread(machine::steadyMs));
         keeper = add(new KeeperOwner(machine::steadyMs, speed));
         pools = add(new PoolOwner(machine::steadyMs, speed));
+        ownWaits.add(keeper.waits);
     }
 
     private <T extends Owner> T add(T owner) {
@@ -135,7 +140,17 @@ final class ProcessThreads implements Threads {
     }
 
     boolean isDiskSlow() {
-        return machine.steadyMs() < diskIsSlowUntilMs || speed.isAnySlow() || waits().anyMatch(DiskWaits::isWaiting);
+        return machine.steadyMs() < diskIsSlowUntilMs || speed.isAnySlow() || isAnyWaiting();
+    }
+
+    /** Runs in each turn, where a stream would cost too much. */
+    private boolean isAnyWaiting() {
+        for (DiskWaits thread : ownWaits) {
+            if (thread.isWaiting()) {
+                return true;
+            }
+        }
+        return pools.hasThreads();
     }
 
     /** Called within each call to the disk. Only the pools wait for reads: the other threads read from the page cache. */
@@ -153,14 +168,14 @@ final class ProcessThreads implements Threads {
 
     private Stream<DiskWaits> waits() {
         List<DiskWaits> all = new ArrayList<>(pools.threads());
-        dataShards.forEach(shard -> all.add(shard.waits));
-        all.add(keeper.waits);
-        controller.ifPresent(owner -> all.add(owner.waits));
+        all.addAll(ownWaits);
         return all.stream();
     }
 
     List<DiskCall> pendingDiskCalls() {
-        return waits().flatMap(thread -> thread.pendingCalls().stream()).toList();
+        return isAnyWaiting()
+                ? waits().flatMap(thread -> thread.pendingCalls().stream()).toList()
+                : List.of();
     }
 
     void heal() {
@@ -184,6 +199,7 @@ final class ProcessThreads implements Threads {
         for (Shard shard : shards.all()) {
             ShardOwner owner = add(new ShardOwner(shard, machine, isForData ? speed : new DiskSpeed()));
             if (isForData) {
+                ownWaits.add(dataShards.size(), owner.waits);
                 dataShards.add(owner);
             }
         }
@@ -226,6 +242,7 @@ final class ProcessThreads implements Threads {
             throws IOException {
         ControllerTurns turns = new ControllerTurns(settings, environment, network, ownCopy, machine::steadyMs);
         controller = Optional.of(add(new ControllerOwner(turns, main, plan, machine::steadyMs, speed)));
+        ownWaits.add(controller.get().waits);
         return controller.get();
     }
 

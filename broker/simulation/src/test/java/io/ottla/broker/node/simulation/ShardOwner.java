@@ -45,7 +45,7 @@ final class ShardOwner extends Owner {
 
     @Override
     void work() {
-        waits.work(this::takeTurn, machine.steadyMs() < hangsUntilMs || speed.isAnySlow());
+        waits.work(this::takeTurn, machine.steadyMs() < hangsUntilMs || speed.delaysChanges());
     }
 
     private void takeTurn() {

@@ -38,6 +38,7 @@ final class SimulatedConnections implements PeerCalls {
     private final Map<PeerAddress, byte[]> fetched = new HashMap<>();
 
     private boolean isClosed;
+    private boolean wasAnyStuck;
 
     /** @param address the loop's address in the network of {@code cluster}, whose nodes it calls */
     SimulatedConnections(SimulatedLoop loop, SimulatedCluster cluster, int address, String clientId) {
@@ -138,7 +139,8 @@ final class SimulatedConnections implements PeerCalls {
         /** A message that is too large holds up all later ones of its connection, until its call ends. */
         private void unlessStuck(boolean isTooLarge, Runnable sending) {
             isStuck = isTooLarge;
-            if (open.stream().anyMatch(other -> other.isStuck && other.node.equals(node))) {
+            wasAnyStuck |= isStuck;
+            if (wasAnyStuck && open.stream().anyMatch(other -> other.isStuck && other.node.equals(node))) {
                 network.hold(sending, this::broken);
             } else if (!isTooLarge) {
                 sending.run();

@@ -246,9 +246,10 @@ final class SimulatedProcess implements Machine {
     /** The partition if it is open and belongs to this topic, else null. */
     Partition partition(PartitionId wanted) {
         TopicPartition name = wanted.name();
-        Partition found = service()
-                .map(all -> all.partitions().tableOf(name).online(name))
-                .orElse(null);
+        Optional<PartitionService> service = service();
+        Partition found = service.isEmpty()
+                ? null
+                : service.get().partitions().tableOf(name).online(name);
         return found != null && found.topicId().equals(wanted.topicId()) ? found : null;
     }
 
