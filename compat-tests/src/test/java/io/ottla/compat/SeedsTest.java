@@ -32,6 +32,17 @@ class SeedsTest {
     }
 
     @Test
+    void theFullTierHasTheFirstSeedOfATestThatIsNotQuick() {
+        assertThat(Seeds.of(1, 1, false, Tier.FULL, new Properties())).isEqualTo(new Seeds(1, 1, true));
+    }
+
+    @Test
+    void aLimitHoldsOnlyInTheFullTier() {
+        assertThat(Seeds.of(4, 2, true, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 2, false));
+        assertThat(Seeds.of(4, 2, true, Tier.LONG, new Properties())).isEqualTo(new Seeds(1, 4, true));
+    }
+
+    @Test
     void optionsOverrideTheTier() {
         assertThat(seeds(Tier.FULL, Map.of("ottla.seed", "7", "ottla.seeds", "2")))
                 .containsExactly(7L, 8L);

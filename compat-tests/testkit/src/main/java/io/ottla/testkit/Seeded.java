@@ -19,6 +19,9 @@ public @interface Seeded {
     /** The number of seeds in the long tier. */
     int value();
 
+    /** The most seeds that the full tier runs, for a test whose seeds take seconds each. */
+    int fullMax() default Integer.MAX_VALUE;
+
     /** Provides the parameter. */
     final class Resolver implements ParameterResolver {
         @Override
@@ -28,10 +31,9 @@ public @interface Seeded {
 
         @Override
         public Seeds resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return Seeds.of(
-                    context.getRequiredTestMethod().getAnnotation(Seeded.class).value(),
-                    Tier.current(),
-                    System.getProperties());
+            Seeded seeded = context.getRequiredTestMethod().getAnnotation(Seeded.class);
+            boolean isQuick = !context.getTags().contains("full");
+            return Seeds.of(seeded.value(), seeded.fullMax(), isQuick, Tier.current(), System.getProperties());
         }
     }
 }

@@ -32,6 +32,14 @@ public record Seeds(long first, long count, boolean areMany) {
 
     /** @param usual the number of seeds in the long tier */
     public static Seeds of(int usual, Tier tier, Properties options) {
+        return of(usual, usual, true, tier, options);
+    }
+
+    /**
+     * @param fullMax the most seeds that the full tier runs
+     * @param isQuick false if the quick tier leaves the test out, so that the full tier begins with the first seed
+     */
+    public static Seeds of(int usual, int fullMax, boolean isQuick, Tier tier, Properties options) {
         long first = Long.parseLong(options.getProperty("ottla.seed", "1"));
         if (options.containsKey("ottla.seeds")) {
             long count = Long.parseLong(options.getProperty("ottla.seeds"));
@@ -41,7 +49,11 @@ public record Seeds(long first, long count, boolean areMany) {
         int full = Math.min(usual, Math.max(FULL_SEEDS_MIN, usual / FULL_SHARE));
         return switch (tier) {
             case QUICK -> new Seeds(first, quick, false);
-            case FULL -> new Seeds(first + quick, full - quick, full == usual);
+            case FULL -> {
+                int done = isQuick ? quick : 0;
+                int count = Math.min(fullMax, full - done);
+                yield new Seeds(first + done, count, done + count == usual);
+            }
             case LONG -> new Seeds(first, usual, true);
         };
     }
