@@ -6,9 +6,11 @@ import io.ottla.storage.disk.sim.DiskMeter.Cost;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the cost of each job on two logs, of which one has ten times the segments and leader epochs. */
+@Tag("full")
 class ManySegmentsCostTest {
     private static final int FEW = 280;
     private static final int SLACK_BYTES = 4_096;

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Damages compressed records at each of their bytes, under a sound header. Ottla must answer with Kafka's error. */
+@Tag("full")
 class DamagedCompressionTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final int VERSION = 13;

@@ -12,6 +12,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that invalid records throw {@link MalformedMessage} and nothing else, and cannot make the reader allocate much
  * memory.
  */
+@Tag("full")
 class HostileRecordsTest {
     private static final int MEBIBYTE = 1024 * 1024;
     private static final int UNPACKED_BYTES_MAX = 8 * MEBIBYTE;

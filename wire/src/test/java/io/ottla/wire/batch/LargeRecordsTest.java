@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that large records in small compressed batches are checked without holding them in memory. */
+@Tag("full")
 class LargeRecordsTest {
     private static final int LARGE = 16 << 20;
     private static final int LITTLE_MEMORY = 5 << 20;

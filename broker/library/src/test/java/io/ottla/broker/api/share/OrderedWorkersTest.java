@@ -29,11 +29,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Kafka's own share consumers work on one partition, in a group that keeps each key's order. */
 @Timeout(120)
+@Tag("full")
 class OrderedWorkersTest {
     private static final int KEYS = 10;
     private static final int STEPS = 12;

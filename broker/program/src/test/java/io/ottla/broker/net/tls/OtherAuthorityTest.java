@@ -18,12 +18,14 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a running node that gets a certificate from another authority. */
 @Timeout(120)
+@Tag("full")
 class OtherAuthorityTest {
     private static final int BUFFER_BYTES = 64 * 1024;
 

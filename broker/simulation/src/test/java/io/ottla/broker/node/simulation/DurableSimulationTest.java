@@ -22,7 +22,7 @@ class DurableSimulationTest {
     private static final int STORM_STEPS = 300;
 
     @Test
-    @Seeded(100)
+    @Seeded(value = 100, fullMax = 5)
     void powerFailuresOfAllNodesLoseNothingThatWasCommitted(Seeds seeds) {
         seeds.forEach(seed -> {
             try (SimulatedCluster cluster = clusterOf(seed, ClusterPlan.Trait.FLUSHES)) {
@@ -38,7 +38,7 @@ class DurableSimulationTest {
 
     /** The run allows no excuse, and spares no copy. */
     @Test
-    @Seeded(40)
+    @Seeded(value = 40, fullMax = 2)
     void powerFailuresLoseNothingDuringMovesAndCutsOfTheNetwork(Seeds seeds) {
         seeds.forEach(seed -> {
             RandomGenerator random = new SplittableRandom(seed);

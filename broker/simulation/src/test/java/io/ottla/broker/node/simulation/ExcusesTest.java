@@ -51,7 +51,7 @@ class ExcusesTest {
 
     @Test
     @Tag("full")
-    @Seeded(10)
+    @Seeded(value = 10, fullMax = 1)
     void allClientsGoOnAfterTheOperatorHasGivenUpAHole(Seeds seeds) {
         long givenUp = seeds.sum(seed -> {
             RandomGenerator random = new SplittableRandom(seed);

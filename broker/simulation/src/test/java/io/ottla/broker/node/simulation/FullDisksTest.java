@@ -77,7 +77,7 @@ class FullDisksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 30_000, -30_000})
+    @ValueSource(ints = 0)
     void thereIsAlwaysALeaderAndWritesResumeWhenTheFollowersGetRoom(int moreRoomForEach) {
         fill(ONE_SEGMENT, moreRoomForEach);
 
@@ -92,6 +92,13 @@ class FullDisksTest {
         int leader = partition.state().leader();
         cluster.hosts().stream().filter(host -> host.id != leader).forEach(SimulatedHost::heal);
         cluster.runUntil("a write", 30_000, this::write);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {30_000, -30_000})
+    void thereIsAlsoALeaderIfTheDisksFillOneAfterAnother(int moreRoomForEach) {
+        thereIsAlwaysALeaderAndWritesResumeWhenTheFollowersGetRoom(moreRoomForEach);
     }
 
     /** @param moreRoomForEach what each node has more than the one before it */

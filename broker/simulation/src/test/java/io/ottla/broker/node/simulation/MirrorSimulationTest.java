@@ -33,7 +33,7 @@ class MirrorSimulationTest {
     }
 
     @Test
-    @Seeded(100)
+    @Seeded(value = 100, fullMax = 3)
     void aMirrorIsAPrefixOfItsSourceOrHasStopped(Seeds seeds) {
         long planned = seeds.sum(seed -> new Run(seed).run());
         if (seeds.areMany()) {

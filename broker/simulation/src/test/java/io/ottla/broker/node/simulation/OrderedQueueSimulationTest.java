@@ -14,7 +14,7 @@ class OrderedQueueSimulationTest {
     private static final int SEEDS_WITH_BACKLOG = 30;
 
     @Test
-    @Seeded(6)
+    @Seeded(value = 6, fullMax = 1)
     void eachKeyKeepsItsOrder(Seeds seeds) {
         LongAdder passers = new LongAdder();
         long followers = seeds.sum(seed -> {

@@ -6,12 +6,14 @@ import io.ottla.storage.job.JobKind;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged replicas fetch only the damaged records, and stay in sync. Node 1 leads. */
+@Tag("full")
 class RangeRepairTest {
     private static final long PRODUCER_ID = 1L << 41;
 

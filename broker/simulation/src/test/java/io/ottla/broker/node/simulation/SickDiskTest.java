@@ -116,7 +116,7 @@ class SickDiskTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2000", "1, 2000", "2, 3600000", "1, 3600000"})
+    @CsvSource({"2, 2000", "1, 3600000"})
     void onlyTheReplicasThatWaitForSickSyncsStepAside(int leader, long syncMs) {
         found(leader, ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.FLUSHES);
         cluster.operator().configure(ClusterClients.PLAIN, "internal.segment.bytes", "1000000");
@@ -136,8 +136,15 @@ class SickDiskTest {
                 "the end of the finding", 10_000, () -> node().conditions().isEmpty());
     }
 
+    @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2, 2000", "1, 2000", "2, 3600000", "1, 3600000"})
+    @CsvSource({"1, 2000", "2, 3600000"})
+    void aSlowFollowerAndAHungLeaderStepAsideToo(int leader, long syncMs) {
+        onlyTheReplicasThatWaitForSickSyncsStepAside(leader, syncMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource("2, 3600000")
     void othersTakeOverIfTheMetadataLogSharesTheSickDisk(int leader, long syncMs) {
         found(leader, ClusterPlan.Trait.FLUSHES);
         createSoleReplica();
@@ -146,6 +153,13 @@ class SickDiskTest {
         cluster.run(SickDisks.HANDOVER_MS - 3_000);
 
         disks.writeFor(45_000);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"2, 2000", "1, 2000", "1, 3600000"})
+    void othersAlsoTakeOverFromASlowLeaderAndFromAFollower(int leader, long syncMs) {
+        othersTakeOverIfTheMetadataLogSharesTheSickDisk(leader, syncMs);
     }
 
     @Test

@@ -190,7 +190,7 @@ class StaleReplicaTest {
     }
 
     @Test
-    @Seeded(8)
+    @Seeded(value = 8, fullMax = 2)
     void anyAbsenceEndsWithEqualReplicas(Seeds seeds) {
         partition.close();
         seeds.forEach(seed -> {

@@ -73,11 +73,18 @@ class ThreeWaysTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "BACKUP")
     void aCordonedBrokerCostsOnlyAReplica(Way way) {
         Journey.Arrival arrival = Journey.along(way, true);
 
         assertThat(arrival.facts()).as(arrival.told()).containsEntry("replicas", "2");
         assertThat(arrival.told()).contains("ottla balance --replicas 3");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(names = "BACKUP", mode = EnumSource.Mode.EXCLUDE)
+    void aCordonedBrokerCostsOnlyAReplicaOnTheOtherWays(Way way) {
+        aCordonedBrokerCostsOnlyAReplica(way);
     }
 }

@@ -47,7 +47,7 @@ class WrongClockTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"JUMP", "START_OF_ALL"})
     void recordsAndProducersOutlastAClockThatIsAhead(Fault fault) {
         cluster.found();
         cluster.run(500);
@@ -75,6 +75,15 @@ class WrongClockTest {
         }
         host.clock.setOffBy(0);
         cluster.runUntil("the end of the finding", 3_000, () -> !isDoubted(host));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource(
+            names = {"JUMP", "START_OF_ALL"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void recordsAndProducersOutlastTheOtherFaultsOfAClock(Fault fault) {
+        recordsAndProducersOutlastAClockThatIsAhead(fault);
     }
 
     @ParameterizedTest
