@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections import defaultdict
 
+from junit import ALLOWED_SKIPS
 from sources import Sources, matching
 from suite import without_comments
 
@@ -11,6 +12,10 @@ JAVA_FILE = re.compile(r"(.*)/src/(main|test)/java/(.*)\.java")
 RESOURCE = re.compile(r"(.*)/src/(main|test)/resources/(?:([^/]*)/)?.*")
 CLASS_NAME = re.compile(r"\bio\.ottla(?:\.[a-z]\w*)*\.[A-Z]\w*")
 PATH_IN_QUOTES = re.compile(r'"([\w./-]+)"')
+INSTALLER = re.compile(r"\.ci/(?:install-\w+|conda-programs|newest-jdk)")
+
+# Classes name these files, but no step reads them. The first marks the checkout's root, and the second is written.
+UNREAD = {"pom-style.xml", "docs/compatibility.md"}
 
 # Libraries load the resources in these folders, or classes load them by their package.
 UNNAMED_FOLDERS = (None, "META-INF", "io")
@@ -49,7 +54,7 @@ class OwnFiles:
         if file.endswith(".md"):
             return set()
         text = without_comments((self.checkout / file).read_text("latin-1"))
-        used = self.named_classes(text)
+        used = self.named_classes(text) | self.files.intersection(INSTALLER.findall(text))
         if java := JAVA_FILE.fullmatch(file):
             module, kind, name = java.groups()
             package = posixpath.dirname(name).replace("/", ".")
@@ -59,4 +64,14 @@ class OwnFiles:
             used |= self.files.intersection([*paths, *(posixpath.normpath(f"{module}/{path}") for path in paths)])
             for folder in {*UNNAMED_FOLDERS, *(part for path in paths for part in path.split("/"))}:
                 used.update(self.resources.get((module, kind, folder), ()))
-        return used
+        return used - UNREAD
+
+    def allowed_skips(self, command: list[str]) -> set[str]:
+        """Returns the tests of the command's classes that may be skipped."""
+        classes = set(CLASS_NAME.findall(" ".join(command)))
+        tests = (line.partition(":")[0] for line in (self.checkout / ALLOWED_SKIPS).read_text().splitlines())
+        return {test for test in tests if classes.intersection(CLASS_NAME.findall(test))}
+
+    def links_out_of_manual(self) -> set[str]:
+        """Returns the links that package/try follows."""
+        return {link for page in self.checkout.glob("docs/*.md") for link in re.findall(r"]\((\.\./[^)#]*)", page.read_text())}

@@ -117,7 +117,7 @@ CONTAINERS = "compat-tests/image/*/containers.conf"
 FURTHER_FILES = {
     "tests/*": KAFKA,
     "kafka/*": KAFKA,
-    "tests/bucket": ".ci/install-seaweedfs",
+    "tests/accidents/*": "bench/pom.xml",
     "soak": "bench/run",
     "laptops/wine": ".ci/wine-java .ci/steps/junit.py",
     "matrix/clients": f"{MATRIX} compat-tests/clients/* compat-tests/image/* */KcatTest.java",
@@ -127,7 +127,7 @@ FURTHER_FILES = {
     "matrix/python-example": "junit/examples/python/*",
     "packages/release": f"{CONTAINERS} README.md junit/projects/oldest-versions/* junit/projects/src/*",
     "packages/projects": "junit/projects/libraries/*",
-    "packages/kinds": f"{CONTAINERS} package/try* docs/secured-cluster.md",
+    "packages/kinds": f"{CONTAINERS} package/try* SECURITY.md docs/*.png docs/*.svg docs/secured-cluster.md",
 }
 
 # Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
@@ -213,7 +213,9 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
 
 def with_own_files(step: Step, files: OwnFiles) -> Step:
     patterns = " ".join(further for names, further in FURTHER_FILES.items() if fnmatchcase(step.name, names)).split()
-    return replace(step, own_files=files.of(step.command(FIRST_SEED), patterns))
+    command = step.command(FIRST_SEED)
+    excerpts = files.links_out_of_manual() if "package/test" in command else files.allowed_skips(command)
+    return replace(step, own_files=files.of(command, patterns), excerpts=frozenset(excerpts))
 
 
 def steps() -> list[Step]:

@@ -8,6 +8,7 @@ import contextlib
 import dataclasses
 import fcntl
 import random
+import shutil
 import signal
 import sys
 import threading
@@ -18,10 +19,11 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from journal import INTERRUPTED, PASSED, Attempt, Journal
-from sources import Sources
+from sources import Sources, matching
 from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
+COPIED_BY_BUILD = ("*/src/*/resources/*", "bin/*", "package/image/*", "package/monitoring/*")
 
 
 class Run:
@@ -92,11 +94,22 @@ class Run:
 
     def run_build(self) -> bool:
         self.mark.unlink(missing_ok=True)
+        self.clean_after_deletion()
         if self.attempt(self.build).result != PASSED:
             return False
-        self.mark.parent.mkdir(exist_ok=True)
         self.mark.write_text(self.build_stamp)
         return True
+
+    def clean_after_deletion(self) -> None:
+        """Deletes the last build if a file that it has copied is gone, since Maven would keep the copy."""
+        listing = self.mark.with_name("copied-for-steps")
+        if listing.exists() and not all((self.checkout / file).exists() for file in listing.read_text().splitlines()):
+            for pom in matching(self.sources.code, ["*/pom.xml"]):
+                with contextlib.suppress(FileNotFoundError):
+                    shutil.rmtree((self.checkout / pom).with_name("target"))
+        listing.parent.mkdir(exist_ok=True)
+        copied = sorted(matching(self.sources.code, COPIED_BY_BUILD))
+        listing.write_text("\n".join(file for file in copied if (self.checkout / file).exists()))
 
     def seed_for(self, step: Step) -> int:
         """A step keeps the seed of a failure until it passes, since a fresh seed would hide the defect."""
@@ -135,7 +148,7 @@ class Run:
         result += outdated(latest, step, sources)
         attempts = self.journal.attempts(step.name)
         earlier = [one for one in attempts if (one.product, one.tests) == (latest.product, latest.tests) and one != latest]
-        failures = sum(one.has_failed() for one in earlier)
+        failures = sum(one.has_failed() for one in earlier if one.tests)
         notes = [latest.note, f"earlier failures on the same sources: {failures}" if failures else ""]
         duration = f"{latest.seconds // 60}:{latest.seconds % 60:02}"
         return [step.name, result, latest.sources, str(latest.seed), duration, "; ".join(filter(None, notes))]

@@ -14,8 +14,11 @@ PAGES = ("*.md", "docs/*", "mkdocs.yml")
 TESTS_AND_TOOLS = (
     "*/src/test/*", "compat-tests/*", "bench/*", "broker/architecture/pom.xml", "broker/simulation/pom.xml",
     "junit/examples/*", "junit/projects/*", "package/test*", "package/try*",
-    ".ci/*", ".github/*", ".mvn/checkstyle.xml", "pom-style.xml",
+    ".ci/*", ".github/*", ".mvn/checkstyle.xml", "pom-style.xml", ".editorconfig", ".gitignore",
 )
+
+# The output of a run, the dumps of a JVM, and the files of an editor. They count only if Git tracks them.
+LEFTOVERS = ("/*.out", "/*.log", "*.hprof", ".attach_pid*", ".*.sw?", "*~")
 
 
 def matching(files: Iterable[str], patterns: Iterable[str]) -> set[str]:
@@ -32,11 +35,11 @@ class Sources:
         entries = (entry.partition("\t") for entry in self.git("ls-tree", "-rz", commit))
         self.states = {file: blob for blob, _, file in entries}
         changed = self.git("diff", "-z", "--name-only", "--no-renames", commit)
-        changed += self.git("ls-files", "-z", "--others", "--exclude-standard")
+        changed += self.git("ls-files", "-z", "--others", "--exclude-standard", *(f"--exclude={name}" for name in LEFTOVERS))
         # Some steps build the last commit. So a file has another state once its change is committed.
         for file in changed:
             content = hashlib.sha256((checkout / file).read_bytes()).hexdigest() if (checkout / file).is_file() else ""
-            self.states[file] = f"{self.states.get(file)}+{content}"
+            self.states[file] = f"{self.states.get(file)}+{content} {os.access(checkout / file, os.X_OK)}"
         self.name = f"{commit}+{self.digest(changed)[:6]}" if changed else commit
         self.code = self.states.keys() - matching(self.states, PAGES)
         self.product = self.code - matching(self.code, TESTS_AND_TOOLS)

@@ -46,9 +46,12 @@ class Step:
     """The seed of a step that gets no fresh one."""
     own_files: frozenset[str] | None = None
     """The files outside the product that the result depends on. By default, these are all."""
+    excerpts: frozenset[str] = frozenset()
+    """The parts of other files that the result depends on."""
 
     def digest(self, sources: Sources) -> str:
-        return sources.digest(sources.states if self.own_files is None else self.own_files, *self.command(self.seed or 0))
+        files = sources.states if self.own_files is None else self.own_files
+        return sources.digest(files, *self.command(self.seed or 0), *sorted(self.excerpts))
 
     def fits_beside(self, running: list["Step"]) -> bool:
         places = [step.places for step in (self, *running)]

@@ -2,6 +2,7 @@
 
 import re
 import unittest
+from dataclasses import replace
 from fnmatch import fnmatchcase
 
 import plan
@@ -65,6 +66,9 @@ class Plan(unittest.TestCase):
             "docs/secured-cluster.md": {"tests/secured-cluster", "packages/kinds"},
             "*/soak/Soak.java": {"soak", "tests/other-accidents"},
             "*/resources/backup/*": {"tests/broker"},
+            ".ci/install-librdkafka": {"tests/secured-cluster"},
+            "pom-style.xml": set(),
+            "docs/compatibility.md": set(),
             "docs/mirrors.md": set(),
             "compat-tests/console/README.md": set(),
         }.items():
@@ -72,6 +76,15 @@ class Plan(unittest.TestCase):
             self.assertTrue(files, pattern)
             users = {step.name for step in STEPS if files.intersection(step.own_files or ())}
             self.assertEqual(users - matching(users, ["kafka/*"]), expected, pattern)
+
+    def test_an_allowed_skip_or_a_link_belongs_to_one_step(self) -> None:
+        for excerpt, name in {
+            "io.ottla.compat.accidents.SecuredClusterTest": "tests/secured-cluster",
+            "../package/monitoring/alerts.yml": "packages/kinds",
+        }.items():
+            users = [step for step in STEPS if excerpt in step.excerpts and not step.name.startswith("kafka/")]
+            self.assertEqual([step.name for step in users], [name])
+            self.assertNotEqual(replace(users[0], excerpts=frozenset()).digest(SOURCES), users[0].digest(SOURCES))
 
     def test_all_that_is_shipped_belongs_to_the_product(self) -> None:
         shipped = [f"{module}*/src/main/*" for module in ("wire", "storage", "controller", "broker", "extensions", "junit/ottla")]

@@ -1,5 +1,6 @@
 """Tests the runner with stand-in steps, in a repository of its own."""
 
+import json
 import os
 import signal
 import subprocess
@@ -49,7 +50,7 @@ class Runner(unittest.TestCase):
         subprocess.run(command, cwd=self.checkout, check=True, capture_output=True)
 
     def commit(self, text: str, file: str = "source") -> None:
-        (self.checkout / file).parent.mkdir(exist_ok=True)
+        (self.checkout / file).parent.mkdir(parents=True, exist_ok=True)
         (self.checkout / file).write_text(text)
         self.git("add", ".")
         self.git("commit", "-m", text)
@@ -144,6 +145,38 @@ class Runner(unittest.TestCase):
     def test_a_page_may_change_during_a_run(self) -> None:
         self.script("one/a", "echo edited > README.md")
         self.assertEqual(self.long(), (0, ["build", "one/a", "one/b", "two/c"]))
+
+    def test_the_output_of_a_run_and_the_files_of_an_editor_are_no_sources(self) -> None:
+        self.script("one/a", "touch nohup.out long.log .README.md.swp")
+        self.assertEqual(self.long("one"), (0, ["build", "one/a", "one/b"]))
+
+    def test_the_mode_of_an_uncommitted_file_counts(self) -> None:
+        (self.checkout / "source").write_text("second")
+        before = Sources(self.checkout).product_digest
+        (self.checkout / "source").chmod(0o755)
+        self.assertNotEqual(Sources(self.checkout).product_digest, before)
+
+    def test_the_build_is_deleted_only_after_a_resource_is_gone(self) -> None:
+        self.commit("a module", "module/pom.xml")
+        self.commit("a resource", "module/src/main/resources/old")
+        self.long("two")
+        copy = self.checkout / "module/target/old"
+        copy.mkdir(parents=True)
+        self.commit("second")
+        self.long("two")
+        self.assertTrue(copy.exists())
+        self.git("mv", "module/src/main/resources/old", "module/src/main/resources/new")
+        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
+        self.assertFalse(copy.exists())
+
+    def test_results_without_digests_count_for_no_sources(self) -> None:
+        folder = self.checkout / ".ci/results/two/c"
+        folder.mkdir(parents=True)
+        for begun, result in (("1", "failed"), ("2", "passed")):
+            attempt = {"step": "two/c", "begun": begun, "sources": begun, "seed": 1, "result": result}
+            (folder / f"{begun}.json").write_text(json.dumps(attempt))
+        self.long("--list")
+        self.assertRegex(self.output, "two/c +passed on other product code .* 0:00\n0 of 3")
 
     def test_a_pass_with_uncommitted_changes_does_not_count_for_their_commit(self) -> None:
         (self.checkout / "source").write_text("second")
