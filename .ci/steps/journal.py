@@ -1,7 +1,8 @@
-"""The results of steps, kept in a folder."""
+"""The results of steps, kept in a folder and in a file for Git."""
 
 import dataclasses
 import json
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -30,16 +31,27 @@ class Attempt:
     def has_failed(self) -> bool:
         return self.result in (FAILED, TIMED_OUT)
 
+    def line(self) -> str:
+        return json.dumps(dataclasses.asdict(self)) + "\n"
+
 
 class Journal:
-    """Has a folder for each step, with a JSON file and a log for each attempt."""
+    """Has a folder for each step, with a JSON file and a log for each attempt. Saved attempts count like those."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, saved: Path) -> None:
         self.folder = folder
+        self.saved = saved
 
     def attempts(self, step: str) -> list[Attempt]:
         """Returns the attempts of a step, the oldest first."""
-        return [Attempt(**json.loads(file.read_text())) for file in sorted((self.folder / step).glob("*.json"))]
+        lines = self.saved.read_text().splitlines() if self.saved.exists() else []
+        lines += [file.read_text() for file in (self.folder / step).glob("*.json")]
+        attempts = {Attempt(**json.loads(line)) for line in lines}
+        return sorted((attempt for attempt in attempts if attempt.step == step), key=lambda attempt: attempt.begun)
+
+    def save(self, attempts: Iterable[Attempt]) -> None:
+        """Replaces the saved attempts."""
+        self.saved.write_text("".join(attempt.line() for attempt in attempts))
 
     def log_of(self, attempt: Attempt) -> Path:
         return self.folder / attempt.step / f"{attempt.begun}.log"
@@ -50,5 +62,5 @@ class Journal:
     def store(self, attempt: Attempt) -> None:
         draft = self.log_of(attempt).with_suffix(".draft")
         draft.parent.mkdir(parents=True, exist_ok=True)
-        draft.write_text(json.dumps(dataclasses.asdict(attempt)) + "\n")
+        draft.write_text(attempt.line())
         draft.replace(draft.with_suffix(".json"))

@@ -19,7 +19,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from journal import INTERRUPTED, PASSED, Attempt, Journal
-from sources import Sources, matching
+from sources import SAVED_RESULTS, Sources, matching
 from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
@@ -139,6 +139,12 @@ class Run:
         say(*shown, f"{time.strftime('%H:%M')} {step.name}: {result} after {seconds} s")
         return attempt
 
+    def save(self, steps: list[Step]) -> None:
+        """Saves the failures too, since they keep their seeds and show in the table."""
+        attempts = (attempt for step in steps for attempt in self.journal.attempts(step.name))
+        product = self.sources.product_digest
+        self.journal.save(attempt for attempt in attempts if attempt.product == product and attempt.result != INTERRUPTED)
+
     def row(self, step: Step, sources: Sources) -> list[str]:
         latest = self.latest(step, sources)
         if latest is None:
@@ -198,10 +204,13 @@ def locked(file: Path) -> Iterator[bool]:
 def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/long", subfolder: str = "") -> int:
     """Returns 0 if all chosen steps have passed on the present sources."""
     own_folder = checkout / ".ci" / "results"
+    saved = SAVED_RESULTS.replace("*", Path(program).name)
     parser = argparse.ArgumentParser(prog=program, description=__doc__)
     parser.add_argument(
         "names", nargs="*", metavar="NAME", help="a step, which runs even if it has passed, or a group such as 'sweeps'")
     parser.add_argument("--list", action="store_true", help="only print the table")
+    parser.add_argument(
+        "--save", action="store_true", help=f"only write the results on this product code to {saved}, for a commit")
     parser.add_argument("--seed", type=int, help="the seed of an earlier run, from the table")
     parser.add_argument(
         "--results", type=Path, default=own_folder, metavar="FOLDER",
@@ -217,8 +226,10 @@ def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/lon
     if options.results.is_file():
         parser.error(f"--results needs a folder, and {options.results} is a file")
     chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
-    run = Run(checkout, Journal(options.results.resolve() / subfolder), build, options.seed)
-    if options.list:
+    run = Run(checkout, Journal(options.results.resolve() / subfolder, checkout / saved), build, options.seed)
+    if options.save:
+        run.save(steps)
+    if options.list or options.save:
         # A reader such as head may leave early.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         run.print_table(chosen)

@@ -5,7 +5,7 @@ import os
 import re
 import subprocess
 from collections.abc import Iterable
-from fnmatch import translate
+from fnmatch import fnmatchcase, translate
 from pathlib import Path
 
 PAGES = ("*.md", "docs/*", "mkdocs.yml")
@@ -16,6 +16,9 @@ TESTS_AND_TOOLS = (
     "junit/examples/*", "junit/projects/*", "package/test*", "package/try*",
     ".ci/*", ".github/*", ".mvn/checkstyle.xml", "pom-style.xml", ".editorconfig", ".gitignore",
 )
+
+# The results that .ci/long and .ci/deep save. No step depends on them.
+SAVED_RESULTS = ".ci/*-results.jsonl"
 
 # The output of a run, the dumps of a JVM, and the files of an editor. They count only if Git tracks them.
 LEFTOVERS = ("/*.out", "/*.log", "*.hprof", ".attach_pid*", ".*.sw?", "*~")
@@ -33,9 +36,10 @@ class Sources:
         self.checkout = checkout
         commit = self.git("rev-parse", "HEAD")[0][:9]
         entries = (entry.partition("\t") for entry in self.git("ls-tree", "-rz", commit))
-        self.states = {file: blob for blob, _, file in entries}
+        self.states = {file: blob for blob, _, file in entries if not fnmatchcase(file, SAVED_RESULTS)}
         changed = self.git("diff", "-z", "--name-only", "--no-renames", commit)
         changed += self.git("ls-files", "-z", "--others", "--exclude-standard", *(f"--exclude={name}" for name in LEFTOVERS))
+        changed = [file for file in changed if not fnmatchcase(file, SAVED_RESULTS)]
         # Some steps build the last commit. So a file has another state once its change is committed.
         for file in changed:
             content = hashlib.sha256((checkout / file).read_bytes()).hexdigest() if (checkout / file).is_file() else ""

@@ -42,6 +42,7 @@ class Runner(unittest.TestCase):
         self.checkout = self.folder / "checkout"
         self.checkout.mkdir()
         self.git("init")
+        (self.checkout / ".ci").mkdir()
         (self.checkout / ".gitignore").write_text("target/\n/.ci/results/\n")
         self.commit("first")
 
@@ -141,6 +142,25 @@ class Runner(unittest.TestCase):
         self.long("--list")
         self.assertRegex(self.output, "(?s)one/b +passed with other tests.*2 of 3")
         self.assertEqual(self.long(), (0, ["build", "one/b"]))
+
+    def test_saved_results_count_in_a_clone_until_the_product_changes(self) -> None:
+        self.script("one/b", "exit 1")
+        self.long("one")
+        failed = self.seeds["one/b"]
+        self.assertEqual(self.long("two", "--save"), (0, []))
+        self.assertEqual(self.long("two"), (0, ["two/c"]))
+        self.commit("a page", "README.md")
+        self.git("clone", ".", "../second")
+        self.checkout = self.folder / "second"
+        self.script("one/b", "")
+        self.assertEqual(self.long(), (0, ["build", "two/c", "one/b"]))
+        self.assertEqual(self.seeds["one/b"], failed)
+        self.long("--save")
+        self.assertRegex(self.output, "(?s)earlier failures on the same sources: 1\n.*3 of 3")
+        self.commit("second")
+        self.long("--save")
+        self.assertIn("0 of 3", self.output)
+        self.assertEqual((self.checkout / ".ci/long-results.jsonl").read_text(), "")
 
     def test_a_page_may_change_during_a_run(self) -> None:
         self.script("one/a", "echo edited > README.md")
