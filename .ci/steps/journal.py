@@ -1,15 +1,23 @@
 """The results of steps, kept in a folder and in a file for Git."""
 
+import contextlib
 import dataclasses
 import json
-from collections.abc import Iterable
+import sys
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 PASSED = "passed"
 FAILED = "failed"
 TIMED_OUT = "timed out"
 INTERRUPTED = "interrupted"
+
+TIME_FORMAT = "%Y%m%dT%H%M%S.%fZ"
+
+# The results on both sides of a merge conflict are valid.
+CONFLICT_MARKERS = ("<<<<<<<", "|||||||", "=======", ">>>>>>>")
 
 
 @dataclass(frozen=True)
@@ -35,23 +43,44 @@ class Attempt:
         return json.dumps(dataclasses.asdict(self)) + "\n"
 
 
+def parse(line: str) -> Attempt | None:
+    with contextlib.suppress(TypeError, ValueError):
+        attempt = Attempt(**json.loads(line))
+        datetime.strptime(attempt.begun, TIME_FORMAT)
+        if all(type(getattr(attempt, field.name)) is field.type for field in dataclasses.fields(attempt)):
+            return attempt
+    return None
+
+
+def read(file: Path) -> Iterator[Attempt]:
+    """Exits at a damaged line, since it may have held a failure."""
+    for number, line in enumerate(file.read_text(errors="replace").splitlines(), 1):
+        if line.strip() and not line.startswith(CONFLICT_MARKERS):
+            yield parse(line) or sys.exit(f"line {number} of {file} is no result; restore the file or delete it")
+
+
 class Journal:
     """Has a folder for each step, with a JSON file and a log for each attempt. Saved attempts count like those."""
 
     def __init__(self, folder: Path, saved: Path) -> None:
         self.folder = folder
         self.saved = saved
+        self.saved_attempts = list(read(saved)) if saved.exists() else []
 
     def attempts(self, step: str) -> list[Attempt]:
         """Returns the attempts of a step, the oldest first."""
-        lines = self.saved.read_text().splitlines() if self.saved.exists() else []
-        lines += [file.read_text() for file in (self.folder / step).glob("*.json")]
-        attempts = {Attempt(**json.loads(line)) for line in lines}
+        attempts = {*self.saved_attempts, *(attempt for file in (self.folder / step).glob("*.json") for attempt in read(file))}
         return sorted((attempt for attempt in attempts if attempt.step == step), key=lambda attempt: attempt.begun)
+
+    def next_begin(self, step: str) -> str:
+        """Returns the present time, or a later one if the step's last attempt is from a clock that was ahead."""
+        times = [datetime.strptime(attempt.begun, TIME_FORMAT).replace(tzinfo=timezone.utc) for attempt in self.attempts(step)]
+        return max([datetime.now(timezone.utc), *(time + timedelta(microseconds=1) for time in times)]).strftime(TIME_FORMAT)
 
     def save(self, attempts: Iterable[Attempt]) -> None:
         """Replaces the saved attempts."""
-        self.saved.write_text("".join(attempt.line() for attempt in attempts))
+        self.saved_attempts = list(attempts)
+        self.saved.write_text("".join(attempt.line() for attempt in self.saved_attempts))
 
     def log_of(self, attempt: Attempt) -> Path:
         return self.folder / attempt.step / f"{attempt.begun}.log"

@@ -15,11 +15,10 @@ import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
-from datetime import datetime, timezone
 from pathlib import Path
 
 from journal import INTERRUPTED, PASSED, Attempt, Journal
-from sources import SAVED_RESULTS, Sources, matching
+from sources import SAVED_RESULTS, Sources, is_among_sources, matching
 from step import BACKGROUND_STEPS, PLACES, Step
 
 SHOWN_LINES = 30
@@ -64,7 +63,7 @@ class Run:
             try:
                 while waiting or running:
                     step = next_to_start(waiting, list(running.values()))
-                    if waiting and Sources(self.checkout).build_stamp() != self.build_stamp:
+                    if waiting and self.is_plan_outdated():
                         say("the sources have changed, so no further step starts; run the command again")
                         waiting.clear()
                     elif step and self.is_built():
@@ -78,6 +77,9 @@ class Run:
                         return
             finally:
                 self.stop.set()
+
+    def is_plan_outdated(self) -> bool:
+        return Sources(self.checkout).build_stamp() != self.build_stamp
 
     def is_due(self, step: Step, repeated: list[str]) -> bool:
         return step.name in repeated or not self.has_passed(step, self.sources)
@@ -111,26 +113,32 @@ class Run:
         copied = sorted(matching(self.sources.code, COPIED_BY_BUILD))
         listing.write_text("\n".join(file for file in copied if (self.checkout / file).exists()))
 
+    def ended_attempts(self, name: str) -> list[Attempt]:
+        return [attempt for attempt in self.journal.attempts(name) if attempt.result != INTERRUPTED]
+
     def seed_for(self, step: Step) -> int:
         """A step keeps the seed of a failure until it passes, since a fresh seed would hide the defect."""
         if self.seed is not None:
             return self.seed
-        ended = [attempt for attempt in self.journal.attempts(step.name) if attempt.result != INTERRUPTED]
+        ended = self.ended_attempts(step.name)
         if ended and ended[-1].has_failed():
             return ended[-1].seed
         return random.randrange(10**6, 2 * 10**9) if step.seed is None else step.seed
 
     def attempt(self, step: Step) -> Attempt:
-        begun = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%S.%fZ")
+        begun = self.journal.next_begin(step.name)
         sources = Sources(self.checkout)
         attempt = Attempt(
             step.name, begun, sources.name, self.seed_for(step), product=sources.product_digest, tests=step.digest(sources))
         log = self.journal.log_of(attempt)
         self.journal.store(attempt)
         say(f"{time.strftime('%H:%M')} {step.name}: {log}")
+        # The step may have read a file that was changed and put back.
+        code = sources.product | sources.code.intersection(step.own_files or ())
+        written_ns = sources.last_write_ns(code)
         begun_s = time.monotonic()
         result, note = step.run(attempt.seed, self.checkout, log, self.stop)
-        if outdated(attempt, step, Sources(self.checkout)):
+        if outdated(attempt, step, Sources(self.checkout)) or sources.last_write_ns(code) != written_ns:
             attempt = dataclasses.replace(attempt, sources=f"{attempt.sources}+edited", tests="")
         seconds = round(time.monotonic() - begun_s)
         attempt = dataclasses.replace(attempt, result=result, seconds=seconds, note=note)
@@ -140,10 +148,14 @@ class Run:
         return attempt
 
     def save(self, steps: list[Step]) -> None:
-        """Saves the failures too, since they keep their seeds and show in the table."""
-        attempts = (attempt for step in steps for attempt in self.journal.attempts(step.name))
+        """Saves the attempts on this product code, and each failure whose seed is still due."""
         product = self.sources.product_digest
-        self.journal.save(attempt for attempt in attempts if attempt.product == product and attempt.result != INTERRUPTED)
+        kept: list[Attempt] = []
+        # A shallow clone has other steps than a full one.
+        for name in sorted({*(step.name for step in steps), *(attempt.step for attempt in self.journal.saved_attempts)}):
+            ended = self.ended_attempts(name)
+            kept += [one for one in ended if one.product == product or (one == ended[-1] and one.has_failed())]
+        self.journal.save(kept)
 
     def row(self, step: Step, sources: Sources) -> list[str]:
         latest = self.latest(step, sources)
@@ -223,11 +235,16 @@ def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/lon
     for name in options.names:
         if not any(is_named(step, name) for step in steps):
             parser.error(f"there is no step or group '{name}'; --list shows them")
-    if options.results.is_file():
-        parser.error(f"--results needs a folder, and {options.results} is a file")
+    results = options.results.resolve()
+    for file in filter(Path.is_file, (results, *results.parents)):
+        parser.error(f"--results needs a folder, and {file} is a file")
+    if is_among_sources(results, checkout):
+        parser.error("--results needs a folder outside the checkout, or one that Git ignores")
     chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
-    run = Run(checkout, Journal(options.results.resolve() / subfolder, checkout / saved), build, options.seed)
+    run = Run(checkout, Journal(results / subfolder, checkout / saved), build, options.seed)
     if options.save:
+        if changed := run.sources.uncommitted_product:
+            parser.error(f"--save would drop the commit's results: the product has uncommitted changes, such as {min(changed)}")
         run.save(steps)
     if options.list or options.save:
         # A reader such as head may leave early.
@@ -249,4 +266,6 @@ def main(checkout: Path, build: Step, steps: list[Step], program: str = ".ci/lon
         except KeyboardInterrupt:
             status = 130
     run.print_table(steps)
+    if status == 0 and run.is_plan_outdated():
+        sys.exit("the sources have changed, and may have more tests; run the command again")
     return status

@@ -24,6 +24,12 @@ SAVED_RESULTS = ".ci/*-results.jsonl"
 LEFTOVERS = ("/*.out", "/*.log", "*.hprof", ".attach_pid*", ".*.sw?", "*~")
 
 
+def is_among_sources(folder: Path, checkout: Path) -> bool:
+    """Returns whether new files in this folder would count as sources."""
+    command = ["git", "check-ignore", "--quiet", str(folder / "file")]
+    return folder.is_relative_to(checkout.resolve()) and subprocess.run(command, cwd=checkout).returncode != 0
+
+
 def matching(files: Iterable[str], patterns: Iterable[str]) -> set[str]:
     """Returns the files that match a pattern. A star matches slashes too."""
     return set(filter(re.compile("|".join(map(translate, patterns))).fullmatch, files))
@@ -47,6 +53,7 @@ class Sources:
         self.name = f"{commit}+{self.digest(changed)[:6]}" if changed else commit
         self.code = self.states.keys() - matching(self.states, PAGES)
         self.product = self.code - matching(self.code, TESTS_AND_TOOLS)
+        self.uncommitted_product = self.product.intersection(changed)
         self.product_digest = self.digest(self.product)
 
     def git(self, *arguments: str) -> list[str]:
@@ -58,5 +65,8 @@ class Sources:
 
     def build_stamp(self) -> str:
         """Changes even if code was changed and put back, since Maven may have built the other code meanwhile."""
-        files = (self.checkout / file for file in self.code)
-        return f"{self.digest(self.code)} {max(file.stat().st_mtime_ns for file in files if file.is_file())}"
+        return f"{self.digest(self.code)} {self.last_write_ns(self.code)}"
+
+    def last_write_ns(self, files: Iterable[str]) -> int:
+        paths = (self.checkout / file for file in files)
+        return max(path.stat().st_mtime_ns for path in paths if path.is_file())

@@ -2,6 +2,8 @@
 
 import json
 import os
+import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -41,6 +43,7 @@ class Runner(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.checkout = self.folder / "checkout"
         self.checkout.mkdir()
+        self.saved = self.checkout / ".ci/long-results.jsonl"
         self.git("init")
         (self.checkout / ".ci").mkdir()
         (self.checkout / ".gitignore").write_text("target/\n/.ci/results/\n")
@@ -73,6 +76,11 @@ class Runner(unittest.TestCase):
         self.output = process.communicate()[0]
         self.seeds = dict(line.split() for line in ran.read_text().splitlines())
         return process.returncode, list(self.seeds)
+
+    def save_and_forget(self) -> None:
+        """Leaves only the saved results, as in a fresh clone."""
+        self.long("--save")
+        shutil.rmtree(self.checkout / ".ci/results")
 
     def start_hanging(self, step: str, *arguments: str) -> tuple[subprocess.Popen[str], int]:
         """Returns when the step hangs, with the runner and the id of a process that the step has started."""
@@ -162,6 +170,78 @@ class Runner(unittest.TestCase):
         self.assertIn("0 of 3", self.output)
         self.assertEqual((self.checkout / ".ci/long-results.jsonl").read_text(), "")
 
+    def test_a_new_result_replaces_one_from_a_clock_that_is_ahead(self) -> None:
+        self.long("two")
+        self.save_and_forget()
+        self.saved.write_text(re.sub(r'"begun": "\d{4}', '"begun": "2999', self.saved.read_text()))
+        self.script("two/c", "exit 1")
+        self.assertEqual(self.long("two/c"), (1, ["two/c"]))
+        self.script("two/c", "")
+        self.assertEqual(self.long("two"), (0, ["two/c"]))
+
+    def test_saving_keeps_both_sides_of_a_merge_conflict(self) -> None:
+        self.long("one")
+        self.save_and_forget()
+        ours, theirs = self.saved.read_text().splitlines()
+        self.saved.write_text(f"<<<<<<< HEAD\n{ours}\n||||||| base\n=======\n{theirs}\n>>>>>>> other\n\n", newline="\r\n")
+        self.assertEqual(self.long("--save"), (0, []))
+        self.assertEqual(self.saved.read_text().splitlines(), [ours, theirs])
+
+    def test_a_damaged_result_is_refused_with_its_file(self) -> None:
+        self.long("two")
+        self.save_and_forget()
+        line = self.saved.read_bytes()
+        for damaged in (line[:30], b"[]", b"\xff", line.replace(b"note", b"other"), line.replace(b'"begun": "', b'"begun": "x'),
+                        re.sub(rb'"seconds": \d+', b'"seconds": null', line)):
+            self.saved.write_bytes(line + damaged)
+            self.assertEqual(self.long("--save"), (1, []))
+            self.assertRegex(self.output, r"^line 2 of \S+/long-results.jsonl is no result.*\n$")
+            self.assertEqual(self.saved.read_bytes(), line + damaged)
+
+    def test_saving_is_refused_while_the_product_has_uncommitted_changes(self) -> None:
+        self.long("two")
+        self.save_and_forget()
+        (self.checkout / "notes.txt").touch()
+        self.assertEqual(self.long("--save"), (2, []))
+        self.assertIn("uncommitted changes, such as notes.txt", self.output)
+        self.assertIn("two/c", self.saved.read_text())
+
+    def test_saving_keeps_the_steps_that_only_another_clone_has(self) -> None:
+        self.long("two")
+        self.save_and_forget()
+        (self.folder / "special").touch()
+        self.long("--save")
+        self.assertIn("two/c", self.saved.read_text())
+
+    def test_the_saved_seed_of_a_failure_outlasts_a_change_of_the_product(self) -> None:
+        self.script("two/c", "exit 1")
+        self.long("two")
+        failed = self.seeds["two/c"]
+        self.commit("a mend")
+        self.save_and_forget()
+        self.long("two")
+        self.assertEqual(self.seeds["two/c"], failed)
+
+    def test_a_folder_of_results_is_refused_among_the_sources_or_below_a_file(self) -> None:
+        for folder in ("results", ".", "target/../results", "../ran/results"):
+            self.assertEqual(self.long("--results", folder), (2, []))
+            self.assertIn("--results needs a folder", self.output)
+        self.assertEqual(self.long("two", "--results", "target/results")[0], 0)
+
+    def test_a_run_fails_if_a_test_is_added_during_its_last_step(self) -> None:
+        self.script("two/c", "mkdir bench; touch bench/new")
+        self.assertEqual(self.long("two"), (1, ["build", "two/c"]))
+        self.assertIn("the sources have changed", self.output)
+        self.assertEqual(self.long("two"), (0, []))
+
+    def test_a_step_does_not_count_if_its_sources_were_changed_and_put_back(self) -> None:
+        self.commit("a test", "bench/c")
+        for file in ("source", "bench/c"):
+            self.script("two/c", f"echo edited > {file}; git checkout {file}")
+            self.assertEqual(self.long("two"), (1, ["build", "two/c"]))
+            self.long("--list")
+            self.assertIn("0 of 3", self.output)
+
     def test_a_page_may_change_during_a_run(self) -> None:
         self.script("one/a", "echo edited > README.md")
         self.assertEqual(self.long(), (0, ["build", "one/a", "one/b", "two/c"]))
@@ -193,7 +273,7 @@ class Runner(unittest.TestCase):
         folder = self.checkout / ".ci/results/two/c"
         folder.mkdir(parents=True)
         for begun, result in (("1", "failed"), ("2", "passed")):
-            attempt = {"step": "two/c", "begun": begun, "sources": begun, "seed": 1, "result": result}
+            attempt = {"step": "two/c", "begun": f"2026010{begun}T000000.000000Z", "sources": begun, "seed": 1, "result": result}
             (folder / f"{begun}.json").write_text(json.dumps(attempt))
         self.long("--list")
         self.assertRegex(self.output, "two/c +passed on other product code .* 0:00\n0 of 3")
