@@ -72,6 +72,13 @@ class OwnFiles:
         tests = (line.partition(":")[0] for line in (self.checkout / ALLOWED_SKIPS).read_text().splitlines())
         return {test for test in tests if classes.intersection(CLASS_NAME.findall(test))}
 
-    def links_out_of_manual(self) -> set[str]:
-        """Returns the links that package/try follows."""
-        return {link for page in self.checkout.glob("docs/*.md") for link in re.findall(r"]\((\.\./[^)#]*)", page.read_text())}
+    def first_commands(self) -> set[str]:
+        """Returns the code of the README's first section, which package/test-release runs."""
+        section = (self.checkout / "README.md").read_text().split("\n## ")[1]
+        return {"".join(section.split("\n```")[1::2])}
+
+    def packed_links(self) -> set[str]:
+        """Returns the manual's links that package/try follows, and the names of the pictures that package/build copies."""
+        pages = (page.read_text() for page in self.checkout.glob("docs/*.md"))
+        links = {link for page in pages for link in re.findall(r"]\((\.\./[^)#]*)", page)}
+        return links | matching(self.files, ["docs/*.png", "docs/*.svg"])

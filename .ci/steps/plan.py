@@ -125,9 +125,9 @@ FURTHER_FILES = {
     "matrix/console": "compat-tests/console/*",
     "matrix/spring": "junit/projects/spring-versions/*",
     "matrix/python-example": "junit/examples/python/*",
-    "packages/release": f"{CONTAINERS} README.md junit/projects/oldest-versions/* junit/projects/src/*",
+    "packages/release": f"{CONTAINERS} junit/projects/oldest-versions/* junit/projects/src/*",
     "packages/projects": "junit/projects/libraries/*",
-    "packages/kinds": f"{CONTAINERS} package/try* SECURITY.md docs/*.png docs/*.svg docs/secured-cluster.md",
+    "packages/kinds": f"{CONTAINERS} package/try* SECURITY.md docs/secured-cluster.md",
 }
 
 # Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
@@ -214,7 +214,8 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
 def with_own_files(step: Step, files: OwnFiles) -> Step:
     patterns = " ".join(further for names, further in FURTHER_FILES.items() if fnmatchcase(step.name, names)).split()
     command = step.command(FIRST_SEED)
-    excerpts = files.links_out_of_manual() if "package/test" in command else files.allowed_skips(command)
+    of_pages = {"packages/release": files.first_commands, "packages/kinds": files.packed_links}
+    excerpts = of_pages[step.name]() if step.name in of_pages else files.allowed_skips(command)
     return replace(step, own_files=files.of(command, patterns), excerpts=frozenset(excerpts))
 
 

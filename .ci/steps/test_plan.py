@@ -68,6 +68,8 @@ class Plan(unittest.TestCase):
             "*/resources/backup/*": {"tests/broker"},
             ".ci/install-librdkafka": {"tests/secured-cluster"},
             "pom-style.xml": set(),
+            "README.md": set(),
+            "docs/performance.*": set(),
             "docs/compatibility.md": set(),
             "docs/mirrors.md": set(),
             "compat-tests/console/README.md": set(),
@@ -81,10 +83,16 @@ class Plan(unittest.TestCase):
         for excerpt, name in {
             "io.ottla.compat.accidents.SecuredClusterTest": "tests/secured-cluster",
             "../package/monitoring/alerts.yml": "packages/kinds",
+            "docs/console.png": "packages/kinds",
         }.items():
             users = [step for step in STEPS if excerpt in step.excerpts and not step.name.startswith("kafka/")]
             self.assertEqual([step.name for step in users], [name])
             self.assertNotEqual(replace(users[0], excerpts=frozenset()).digest(SOURCES), users[0].digest(SOURCES))
+
+    def test_the_release_depends_on_the_commands_of_the_readme_but_not_on_its_text(self) -> None:
+        (commands,) = next(step.excerpts for step in STEPS if step.name == "packages/release")
+        self.assertRegex(commands, "(?s)bin/ottla start.*bin/ottla consume")
+        self.assertNotRegex(commands, "second terminal|mvn verify|import ")
 
     def test_all_that_is_shipped_belongs_to_the_product(self) -> None:
         shipped = [f"{module}*/src/main/*" for module in ("wire", "storage", "controller", "broker", "extensions", "junit/ottla")]
