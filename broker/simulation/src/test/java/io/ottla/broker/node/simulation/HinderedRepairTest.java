@@ -2,10 +2,14 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.message.FetchResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -137,19 +141,25 @@ class HinderedRepairTest {
 
     @Test
     @Tag("long")
-    void aFetchThatSkipsDamageAtTheEndWaitsForRecords() {
+    void aReaderPassesDamageAtTheEndByAnEmptyBatchAndThenWaits() {
         partition.configure("unclean.leader.election.enable", "true");
         partition.fill(BATCHES);
         ScriptedPartition.ALL.forEach(node -> partition.flip(node, 4));
         ScriptedPartition.ALL.forEach(partition::awaitDamage);
-        cluster.runUntil(
-                "the damage is skipped",
-                600_000,
-                () -> partition.read(partition.state().leader(), BATCHES - 1).errorCode() == 0);
+        List<RecordBatch> received = new ArrayList<>();
+        cluster.runUntil("the damage is skipped", 600_000, () -> {
+            FetchResponse.PartitionData answer =
+                    partition.read(partition.state().leader(), BATCHES - 1);
+            received.addAll(Records.batches(answer.records()));
+            return answer.errorCode() == 0;
+        });
+        assertThat(received).singleElement().matches(batch -> batch.recordCount() == 0, "is empty");
         long askedMs = partition.nowMs();
 
-        partition.read(partition.state().leader(), BATCHES - 1);
+        FetchResponse.PartitionData next =
+                partition.read(partition.state().leader(), received.getFirst().nextOffset());
 
+        assertThat(next.errorCode()).isZero();
         assertThat(partition.nowMs() - askedMs).isGreaterThanOrEqualTo(500);
     }
 }
