@@ -17,6 +17,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +146,7 @@ class MixedReplicationTest extends OnMixedClusters {
             other.signal("CONT");
             write(other, cut, "after", "1");
             write(other, deleted, "deleted", "1");
+            awaitFencing(other);
             long end = offset(deleted, OffsetSpec.latest());
             Clients.get(admin.deleteRecords(Map.of(deleted, RecordsToDelete.beforeOffset(end)))
                     .all());
@@ -152,6 +155,15 @@ class MixedReplicationTest extends OnMixedClusters {
             replicas.lead(deleted, leader);
             assertThat(offset(deleted, OffsetSpec.earliest())).isEqualTo(end);
         }
+    }
+
+    /** Until the leader knows that the dead broker is fenced, a deletion would wait for it. See FINDINGS.md. */
+    private void awaitFencing(Target leader) {
+        MetadataRequestData request = new MetadataRequestData().setTopics(List.of());
+        Await.until(DONE_WITHIN, () -> "the dead broker to be fenced", () -> {
+            Object[] brokers = OneNode.ask(leader, ApiKeys.METADATA, request).getArray("brokers");
+            return brokers.length < cluster.nodes().size();
+        });
     }
 
     private long offset(TopicPartition partition, OffsetSpec spec) {
