@@ -1,10 +1,14 @@
 package io.ottla.broker.security.kerberos;
 
+import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -20,13 +24,13 @@ public final class TestKerberos implements AutoCloseable {
     private static final String FILE_PROPERTY = "java.security.krb5.conf";
 
     private final Path folder;
+    private final int port = freePort();
     private final SimpleKdcServer server = new SimpleKdcServer();
 
     /** @param folder a folder for key tabs */
     public TestKerberos(Path folder) throws Exception {
         this.folder = folder;
         String host = InetAddress.getLoopbackAddress().getHostAddress();
-        int port = freePort();
         server.setWorkDir(folder.toFile());
         server.setKdcRealm(REALM);
         server.setKdcHost(host);
@@ -108,9 +112,20 @@ public final class TestKerberos implements AutoCloseable {
                 + REALM + "\";";
     }
 
+    /** Returns once the port is closed, which a thread of the server does after the stop. */
     @Override
     public void close() throws Exception {
         System.clearProperty(FILE_PROPERTY);
         server.stop();
+        Await.until(Duration.ofMinutes(1), () -> "port " + port + " to close", this::refusesConnections);
+    }
+
+    private boolean refusesConnections() {
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
     }
 }
