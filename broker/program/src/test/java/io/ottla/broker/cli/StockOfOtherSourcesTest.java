@@ -105,7 +105,7 @@ class StockOfOtherSourcesTest {
 
         var promotion = CompletableFuture.supplyAsync(promotions::succeed, Thread::startVirtualThread);
         Await.until(() -> promotion.isDone()
-                || sites.succeed("status").matches("(?s).*promoting .*__consumer_offsets has no leader.*"));
+                || sites.succeed("status").matches("(?s).*promoting .*some groups have no coordinator.*"));
         assertThat(promotion).isNotDone();
         proxy.answers = answer -> {};
 
