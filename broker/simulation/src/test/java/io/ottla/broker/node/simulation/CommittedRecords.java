@@ -14,6 +14,7 @@ import io.ottla.storage.log.read.LogSlice;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,8 @@ import java.util.function.Function;
  * The test fails if two batches have the same offset, or if a leader or a reader misses one without an {@link Excuse}.
  */
 final class CommittedRecords {
+    static final String UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
+
     final PartitionId id;
     final PartitionFiles files;
     final LogHistory history;
@@ -42,6 +45,7 @@ final class CommittedRecords {
     private final Set<Integer> spoiled = new TreeSet<>();
 
     private int leaderId = -1;
+    private Set<Integer> cleanCandidates = Set.of();
     private List<Integer> replicaIds = List.of();
 
     /** The newest epoch in which a leader has acted. */
@@ -189,12 +193,7 @@ final class CommittedRecords {
 
     private void followRetention(Partition partition) {
         if (history.isCleaned() && partition.leadership().leads()) {
-            hasRetention |= !"compact"
-                    .equals(cluster.metadata()
-                            .image()
-                            .configs()
-                            .ofTopic(id.topic())
-                            .get("cleanup.policy"));
+            hasRetention |= !"compact".equals(setting("cleanup.policy"));
             history.expireBefore(hasRetention ? partition.log().logStartOffset() : 0);
         }
     }
@@ -238,7 +237,8 @@ final class CommittedRecords {
                 .toList();
         copies.lose(
                 history.line().all().tailMap(reach).keySet().stream()
-                        .filter(history::matters)
+                        .filter(offset ->
+                                history.matters(offset) && !isSpentTombstone(history.at(offset), logs.values()))
                         .toList(),
                 batch -> accepted.forElection(node.host, batch, holders.apply(batch)),
                 "broker " + node.id + " leads without committed records");
@@ -247,6 +247,18 @@ final class CommittedRecords {
         firstEpoch = ledEpoch;
         checkedTo.clear();
         cluster.clients().readAgain(this);
+    }
+
+    /** True for a tombstone that has left all logs together with the values of its key, which thus cannot return. */
+    private boolean isSpentTombstone(RecordBatch batch, Collection<Set<OffsetAndEpoch>> logs) {
+        if (!history.isCleaned() || !KeyedWriter.isTombstone(batch)) {
+            return false;
+        }
+        return history.line().all().headMap(batch.baseOffset(), true).keySet().stream()
+                .map(history::at)
+                .filter(other -> KeyedWriter.haveSameKey(other, batch))
+                .map(AcceptedLosses::placeOf)
+                .noneMatch(place -> logs.stream().anyMatch(log -> log.contains(place)));
     }
 
     /** The offset at which a log ends, or leaves the history. Holes before it do not count. */
@@ -281,7 +293,25 @@ final class CommittedRecords {
         if (!now.hasLeader() && leaderId >= 0) {
             accepted.lostLeader(leaderId);
         }
+        if (now.hasLeader() && !cleanCandidates.contains(now.leader()) && "true".equals(setting(UNCLEAN_ELECTIONS))) {
+            accepted.mayLeaveOut(absentReplicas(), now.leaderEpoch() - 1);
+        }
         leaderId = now.leader();
+        cleanCandidates = new TreeSet<>(now.isr().toList());
+        cleanCandidates.addAll(now.elr().toList());
+    }
+
+    private List<SimulatedHost> absentReplicas() {
+        return files.replicas().stream()
+                .filter(host ->
+                        host.process().filter(SimulatedProcess::isServing).isEmpty()
+                                || logOn(host).isEmpty())
+                .toList();
+    }
+
+    /** The topic's own value of a setting, or null. */
+    String setting(String name) {
+        return cluster.metadata().image().configs().ofTopic(id.topic()).get(name);
     }
 
     /** True if the replicas that the metadata calls in sync must have the whole history. */

@@ -116,6 +116,12 @@ final class KeyedWriter extends SimulatedClient {
         return ofRecord(batch, only -> only.value() == null);
     }
 
+    /** Batches of transactions, and those that compaction has emptied, have no key that counts. */
+    static boolean haveSameKey(RecordBatch one, RecordBatch other) {
+        return Stream.of(one, other).allMatch(batch -> batch.recordCount() > 0 && !batch.isTransactional())
+                && keyOf(one).equals(keyOf(other));
+    }
+
     static String keyOf(RecordBatch batch) {
         return ofRecord(batch, only -> UTF_8.decode(only.key()).toString());
     }

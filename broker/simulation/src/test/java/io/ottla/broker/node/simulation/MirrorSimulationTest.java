@@ -153,15 +153,20 @@ class MirrorSimulationTest {
         private boolean isEqual(PartitionId id) {
             TopicMirror keys = sites.keysOf(id).orElseThrow();
             if (id.topic().equals(KeyedWriter.TOPIC)) {
+                PartitionId origin = SourceHistory.originOf(id, keys);
                 var own = logOf(sites.mirror, id);
-                var theirs = logOf(sites.source, SourceHistory.originOf(id, keys));
-                return own.isPresent() && theirs.isPresent() && haveEqualKeys(own.get(), theirs.get());
+                var theirs = logOf(sites.source, origin);
+                return own.isPresent() && theirs.isPresent() && haveEqualKeys(own.get(), theirs.get(), origin);
             }
             CommittedRecords copy = sites.mirror.checks().of(id).orElseThrow();
             return copy.hasHadHoles() || !sites.history.knows(id.topic()) || sites.history.isEqual(copy, keys);
         }
 
-        private record LedLog(SimulatedHost host, PartitionLog log) {}
+        private record LedLog(SimulatedHost host, PartitionLog log) {
+            Map<String, Long> values(long fromOffset) {
+                return KeyedWriter.values(host.files(), log.folder(), fromOffset);
+            }
+        }
 
         private static Optional<LedLog> logOf(SimulatedCluster site, PartitionId id) {
             return Optional.ofNullable(site.metadata().of(id))
@@ -170,12 +175,20 @@ class MirrorSimulationTest {
                     .map(node -> new LedLog(node.host, node.partition(id).log()));
         }
 
-        private static boolean haveEqualKeys(LedLog own, LedLog theirs) {
+        private boolean haveEqualKeys(LedLog own, LedLog theirs, PartitionId origin) {
+            if (own.log().highWatermark() != theirs.log().logEndOffset()) {
+                return false;
+            }
             long start = Math.max(own.log().logStartOffset(), theirs.log().logStartOffset());
-            return own.log().highWatermark() == theirs.log().logEndOffset()
-                    && KeyedWriter.values(own.host().files(), own.log().folder(), start)
-                            .equals(KeyedWriter.values(
-                                    theirs.host().files(), theirs.log().folder(), start));
+            Map<String, Long> copied = own.values(start);
+            // The mirror may have copied records before the source's files were damaged.
+            return copied.equals(theirs.values(start))
+                    || (theirs.log().health().isDamaged() && copied.equals(committedValues(origin, start)));
+        }
+
+        private Map<String, Long> committedValues(PartitionId origin, long fromOffset) {
+            CommittedRecords records = sites.source.checks().of(origin).orElseThrow();
+            return KeyedWriter.values(records.batches().keySet().stream().map(records.history::at), fromOffset);
         }
 
         /** Returns false if a stopped partition, or the loss of records, keeps a planned promotion from ending. */

@@ -17,7 +17,7 @@ record Runbook(SimulatedCluster cluster) {
     /** Damage that lasts longer waits for a cut. */
     static final int RANGE_REPAIR_MS = 15_000;
 
-    private static final String GIVES_UP = "unclean.leader.election.enable";
+    private static final String GIVES_UP = CommittedRecords.UNCLEAN_ELECTIONS;
     private static final String MINIMUM = "min.insync.replicas";
 
     /** Fails unless the condition holds in time. The time begins anew after each step of the operator. */
@@ -41,12 +41,7 @@ record Runbook(SimulatedCluster cluster) {
                 && records.files.replicas().stream()
                         .flatMap(host -> records.logOn(host).stream())
                         .anyMatch(log -> log.health().isDamaged())
-                && !"1"
-                        .equals(cluster.metadata()
-                                .image()
-                                .configs()
-                                .ofTopic(topic)
-                                .get(MINIMUM))) {
+                && !"1".equals(records.setting(MINIMUM))) {
             cluster.excuses().use(Excuse.NO_SPARE_REPLICA, records.id.toString());
             cluster.operator().configure(topic, MINIMUM, "1");
         }
@@ -114,8 +109,7 @@ record Runbook(SimulatedCluster cluster) {
         String topic = records.id.topic();
         until(topic + " has " + GIVES_UP + "=" + value, records, () -> {
             cluster.operator().configure(topic, GIVES_UP, value);
-            return value.equals(
-                    cluster.metadata().image().configs().ofTopic(topic).get(GIVES_UP));
+            return value.equals(records.setting(GIVES_UP));
         });
     }
 
