@@ -55,7 +55,10 @@ const onPage = (hash, use) => async () => {
   const page = await open(hash)
   try {
     await use(page)
-    strictEqual(page.troubles.join('; '), '')
+    strictEqual(page.troubles.length, 0, 'the page has had trouble')
+  } catch (cause) {
+    // A wait may have timed out because of a request that has failed.
+    throw new Error([...page.troubles, cause.message].join('; '), { cause })
   } finally {
     await page.context().close()
   }
