@@ -37,6 +37,7 @@ final class ReplacedLogs {
                 && (partition.addingReplicas().contains(self) || log.highWatermark() >= other.highWatermark());
     }
 
+    /** @throws IllegalStateException when the former log would keep its name in a log directory that stays in use */
     static void setAside(FoundPartition former, LogDirs dirs, Consumer<StorageFailure> failed) {
         try {
             Path stray = dirs.setAside(former, dirs.newId());
@@ -47,6 +48,13 @@ final class ReplacedLogs {
                     former.partition(),
                     stray);
         } catch (StorageFailure failure) {
+            if (!failure.concernsLogDir()) {
+                // The ledger of this run would vouch for the former log, if the other one were lost.
+                throw new IllegalStateException(
+                        "Found two logs of " + former.partition() + ", and could not rename the former one: "
+                                + failure.getMessage(),
+                        failure);
+            }
             failed.accept(failure);
         }
     }

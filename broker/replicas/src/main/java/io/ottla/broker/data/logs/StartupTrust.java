@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -90,6 +91,11 @@ final class StartupTrust {
         LogCondition condition = folder.logs()
                 .getOrDefault(key, LogCondition.SOUND)
                 .atMost(folder.lastRun().trust());
+        if (isAssignedDirGone(partition, view)) {
+            // This may be a former log of the replica, from before it was moved away and back.
+            condition = condition.atMost(LogTrust.SHORT);
+            shortened.add(log.partition());
+        }
         ledgers.note(key, condition);
         ExpectedLog.Evidence evidence = folder.lastRun().evidenceFor(log);
         return Optional.of(new ExpectedLog(
@@ -99,6 +105,12 @@ final class StartupTrust {
                 evidence,
                 folder.lastRun() == LastRun.KILLED,
                 evidence == ExpectedLog.Evidence.SEGMENT_LIST && folder.marksCompactions()));
+    }
+
+    private boolean isAssignedDirGone(PartitionRegistration partition, ClusterView view) {
+        Uuid assigned = partition.directoryOf(view.nodeId());
+        return !DirectoryIds.isReserved(assigned)
+                && dirs.online().stream().noneMatch(dir -> dir.id().equals(assigned));
     }
 
     private Folder read(LogDir dir, ClusterView view) {

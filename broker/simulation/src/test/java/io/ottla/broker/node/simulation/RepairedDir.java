@@ -13,7 +13,7 @@ final class RepairedDir {
 
     /**
      * Deletes a partition's log from the repaired folder if another folder also has a log of the partition. The other
-     * log is newer, because this folder had failed. A broker with two logs of one partition would not start.
+     * log is newer, because this folder had failed. A broker that is in doubt would leave that choice to its operator.
      */
     static void removeDoubles(Disk disk, Path repaired, List<Path> dirs) {
         try {
