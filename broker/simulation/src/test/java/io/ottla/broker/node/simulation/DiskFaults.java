@@ -4,11 +4,9 @@ import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -26,9 +24,6 @@ final class DiskFaults {
     private final RandomGenerator random;
     private final int favourite;
     private final Map<SimulatedHost, Map<Path, byte[]>> backups = new HashMap<>();
-
-    /** The nodes that have lost a segment. After their next start, only their ledger knows of the hole. */
-    private final Set<SimulatedHost> withHoles = new HashSet<>();
 
     DiskFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -69,7 +64,7 @@ final class DiskFaults {
         }
         cluster.log().expectFindings();
         cluster.checks().withKeyed().forEach(records -> records.spoil(host));
-        withHoles.add(host);
+        host.noteLostSegment();
         host.losePower(files -> {
             if (!host.journalFiles().isEmpty()) {
                 Path file = cluster.anyOf(host.journalFiles());
@@ -109,7 +104,7 @@ final class DiskFaults {
 
     private void deleteSegment(SimulatedHost host, CommittedRecords records, Path segment) {
         records.spoil(host);
-        withHoles.add(host);
+        host.noteLostSegment();
         delete(host, List.of(records), segment);
     }
 
@@ -131,7 +126,7 @@ final class DiskFaults {
 
     /** A node without a ledger starts as after a power failure, so a run that spares it the one spares it the other. */
     private boolean mayLoseLedger(SimulatedHost host) {
-        return !withHoles.contains(host) && !cluster.checks().keepsPower(host);
+        return !host.hasLostSegment() && !cluster.checks().keepsPower(host);
     }
 
     /** Deleting a log's id is the operator's way to give the log to a new topic of the same name, as storms create. */
@@ -205,7 +200,7 @@ final class DiskFaults {
                     .filter(one -> one.baseOffset() == offset)
                     .findFirst();
             if (batch.isPresent() && random.nextInt(4) == 0) {
-                withHoles.add(host);
+                host.noteLostSegment();
                 host.files().delete(segment);
             } else if (batch.isPresent()) {
                 host.files().flipBit(segment, (long) Byte.SIZE * (batch.get().position() + RecordBatch.HEADER_SIZE));

@@ -68,6 +68,7 @@ record MoveFaults(SimulatedCluster cluster) {
                         && cluster.random().nextBoolean();
                 cluster.log().expectFindings();
                 records.spoil(host);
+                host.noteLostSegment();
                 cluster.checks()
                         .harm(
                                 host,

@@ -49,6 +49,7 @@ final class SimulatedHost {
     private String addedSettings = "";
     private boolean isGone;
     private boolean hasLostVotes;
+    private boolean hasLostSegment;
     private Runnable afterPowerFailure = () -> {};
 
     SimulatedHost(int id, SimulatedCluster cluster) {
@@ -249,6 +250,15 @@ final class SimulatedHost {
 
     void returnAfterAll() {
         isGone = false;
+    }
+
+    /** After the next start, only the node's ledger knows of the hole. */
+    void noteLostSegment() {
+        hasLostSegment = true;
+    }
+
+    boolean hasLostSegment() {
+        return hasLostSegment;
     }
 
     boolean isGone() {
