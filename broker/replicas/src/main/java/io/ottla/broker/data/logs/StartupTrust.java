@@ -91,10 +91,8 @@ final class StartupTrust {
         LogCondition condition = folder.logs()
                 .getOrDefault(key, LogCondition.SOUND)
                 .atMost(folder.lastRun().trust());
-        if (isAssignedDirGone(partition, view)) {
-            // This may be a former log of the replica, from before it was moved away and back.
+        if (mayBeFormer(log, partition.directoryOf(view.nodeId()), folder.lastRun())) {
             condition = condition.atMost(LogTrust.SHORT);
-            shortened.add(log.partition());
         }
         ledgers.note(key, condition);
         ExpectedLog.Evidence evidence = folder.lastRun().evidenceFor(log);
@@ -107,10 +105,14 @@ final class StartupTrust {
                 evidence == ExpectedLog.Evidence.SEGMENT_LIST && folder.marksCompactions()));
     }
 
-    private boolean isAssignedDirGone(PartitionRegistration partition, ClusterView view) {
-        Uuid assigned = partition.directoryOf(view.nodeId());
-        return !DirectoryIds.isReserved(assigned)
-                && dirs.online().stream().noneMatch(dir -> dir.id().equals(assigned));
+    /**
+     * True if the replica may have left this log behind in a failed folder, and come back with a new log that is lost
+     * now. After a clean stop, it is the operator who has moved the log.
+     */
+    private static boolean mayBeFormer(FoundPartition log, Uuid assignedDir, LastRun lastRun) {
+        return !DirectoryIds.isReserved(assignedDir)
+                && !assignedDir.equals(log.dir().id())
+                && !lastRun.allowsCleanStop();
     }
 
     private Folder read(LogDir dir, ClusterView view) {

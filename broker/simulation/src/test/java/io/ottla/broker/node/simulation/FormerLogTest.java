@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica of broker 1 has come back in another log directory, and a full disk keeps a start from renaming its former log. */
 @Tag("full")
@@ -64,10 +66,13 @@ class FormerLogTest {
         assertThat(partition.offsets(1)).hasSize(8);
     }
 
-    @Test
-    void theFormerLogIsShortAfterTheDiskOfTheNewOneIsReplaced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFormerLogIsShortAfterTheDiskOfTheNewOneIsReplaced(boolean keepsDirectoryId) {
         stop(2);
-        host.files().in(assignedDir).forEach(host.files()::delete);
+        host.files().in(assignedDir).stream()
+                .filter(path -> !(keepsDirectoryId && path.endsWith("meta.properties")))
+                .forEach(host.files()::delete);
         host.format();
 
         partition.start(1);
