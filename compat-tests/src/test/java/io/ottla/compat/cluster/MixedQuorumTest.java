@@ -52,7 +52,10 @@ class MixedQuorumTest {
                 Duration gap = creations.awaitMore(1, System.nanoTime());
                 reporter.publishEntry(
                         "kill " + kill, leader.kind() + " led; next topic after " + gap.toMillis() + " ms");
+                // Kafka starts slowly. The topics of that time would pile up, until its own requests time out.
+                creations.pause();
                 leader.start();
+                creations.resume();
             }
             assertThat(led).as("the nodes that have led").containsAll(nodes.all());
             nodes.awaitTopics(creations.end());

@@ -18,12 +18,14 @@ import org.apache.kafka.common.errors.TopicExistsException;
  */
 final class TopicCreations implements AutoCloseable {
     private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(2);
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
     private final Nodes nodes;
     private final AtomicBoolean isEnding = new AtomicBoolean();
     /** The names of the acknowledged topics. The key is the {@link System#nanoTime} of the answer. */
     private final NavigableMap<Long, String> acknowledged = new ConcurrentSkipListMap<>();
 
+    private final AtomicBoolean isPaused = new AtomicBoolean();
     private final Thread thread = new Thread(this::run, "topic-creations");
 
     TopicCreations(Nodes nodes) {
@@ -34,6 +36,7 @@ final class TopicCreations implements AutoCloseable {
     private void run() {
         try (Admin admin = nodes.admin()) {
             for (int number = 0; !isEnding.get(); number++) {
+                Await.until(PAUSE_MAX, () -> "the end of the pause", () -> !isPaused.get());
                 String name = "topic-" + number;
                 boolean exists = false;
                 while (!exists && !isEnding.get()) {
@@ -70,6 +73,15 @@ final class TopicCreations implements AutoCloseable {
                 () -> count + " more topics beside " + acknowledged.size(),
                 () -> acknowledged.tailMap(sinceNanos, false).size() >= count);
         return Duration.ofNanos(acknowledged.higherKey(sinceNanos) - sinceNanos);
+    }
+
+    /** Begins no creation until {@link #resume}. */
+    void pause() {
+        isPaused.set(true);
+    }
+
+    void resume() {
+        isPaused.set(false);
     }
 
     /** Ends the creations, and returns the names of all topics that were acknowledged. */
