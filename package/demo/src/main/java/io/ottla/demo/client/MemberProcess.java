@@ -23,7 +23,7 @@ public final class MemberProcess implements AutoCloseable {
     private final Process process;
     private final Thread reader;
 
-    private MemberProcess(Member member, Process process, Consumer<DemoEvent> events) {
+    MemberProcess(Member member, Process process, Consumer<DemoEvent> events) {
         this.member = member;
         this.process = process;
         this.reader = Thread.ofPlatform().daemon().name(member.name()).start(() -> forward(events));
@@ -48,7 +48,8 @@ public final class MemberProcess implements AutoCloseable {
 
     /** Kills the process, and waits until all of its earlier reports are passed on. */
     public void kill() {
-        process.destroyForcibly();
+        // Process.destroyForcibly() would also close the output, and drop reports of records that are committed.
+        process.toHandle().destroyForcibly();
         try {
             reader.join();
         } catch (InterruptedException e) {
