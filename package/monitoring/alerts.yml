@@ -190,8 +190,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} no longer uses its data folder {{ $labels.log_dir }}"
           description: >-
-            Reading or writing has failed there, and the broker's log says why. Replace the disk, and start the broker
-            again: it copies the partitions from the others. See "A disk is lost" in docs/recovery.md.
+            Reading or writing has failed there, and the broker's log says why. If the disk is dead, replace and format
+            it by the steps of "A disk is lost" in docs/recovery.md. The broker then copies the partitions from the others.
 
       - alert: OttlaDiskHangs
         expr: ottla_disk_hanging > 0
