@@ -37,9 +37,9 @@ LARGER_HERE = ["MixedTest", "ReleaseUpgradeTest"]
 
 # The cases that deep sweeps and the long soak have found. The shorter runs here would seldom meet them again.
 RARE_CASES = [
-    "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "InSyncReplicasTest", "InterruptedSnapshotTest",
-    "LateLeadTest", "LostReportTest", "RegexSubscriptionsTest", "RemovedLogTest", "ReturningReplicaTest",
-    "SlowRollTest", "SegmentListTest", "StreamsMembershipTest", "UnfinishedCopyTest",
+    "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "FormerLogTest", "InSyncReplicasTest",
+    "InterruptedSnapshotTest", "LateLeadTest", "LostReportTest", "RegexSubscriptionsTest", "RemovedLogTest",
+    "ReturningReplicaTest", "SlowRollTest", "SegmentListTest", "StreamsMembershipTest", "UnfinishedCopyTest",
 ]
 
 # Long tests that only .ci/deep runs, each with the test that it comes closest to.
