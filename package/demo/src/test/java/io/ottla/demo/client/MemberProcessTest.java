@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member commits what it has reported, so nobody reports that again after its kill. */
+@Tag("full")
 class MemberProcessTest {
     private static final Member MEMBER = new Member(Audience.SCOREBOARD, "scoreboard-1");
     private static final DemoEvent FIRST = new DemoEvent.Assigned(MEMBER, 2);
