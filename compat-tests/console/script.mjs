@@ -1,7 +1,7 @@
 // Tries the console's script in a document without a browser, with answers that a broker gives seldom. Prints a line for
 // each case: PASS or FAIL, its name and the reason.
 
-import { doesNotMatch, match, strictEqual } from 'node:assert'
+import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'node:assert'
 import { createContext, runInContext } from 'node:vm'
 import { runScripts } from './sources.mjs'
 
@@ -22,7 +22,7 @@ class Element {
 
 // Runs the script. The broker answers each request for a live page with this status, unless there is another fetch.
 async function open (status, fetch = async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) })) {
-  const [timers, said] = [[], []]
+  const [timers, said, logged] = [[], [], []]
   const context = createContext({
     document: {
       body: {},
@@ -34,7 +34,7 @@ async function open (status, fetch = async () => ({ ok: false, status, json: asy
       addEventListener () {}
     },
     location: { hash: '' },
-    console: { error () {} },
+    console: { error: failure => logged.push(String(failure)) },
     addEventListener () {},
     clearTimeout () {},
     setTimeout: run => timers.push(run),
@@ -47,7 +47,7 @@ async function open (status, fetch = async () => ({ ok: false, status, json: asy
   runScripts(context)
   await new Promise(resolve => setImmediate(resolve))
   const run = code => runInContext(code, context)
-  return { timers, said, run, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
+  return { timers, said, logged, run, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
 }
 
 async function check (name, run) {
@@ -75,6 +75,29 @@ await check('only a failure of the network is blamed on the broker', async () =>
   match(await said(async () => { throw new TypeError('Failed to fetch') }), /^The broker does not answer/)
   match(await said(async () => new Response(brokenOff)), /^The broker does not answer/)
   match(await said(async () => new Response('{"lacks":"all that the page needs"}\n')), /^The page has failed: TypeError/)
+})
+
+await check('only a fault of the page is logged', async () => {
+  const logged = async (status, fetch) => {
+    const page = await open(status, fetch)
+    while (page.timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+    return page.logged.join()
+  }
+  strictEqual(await logged(404), '')
+  strictEqual(await logged(200, async () => { throw new TypeError('Failed to fetch') }), '')
+  match(await logged(200, async () => new Response('{"lacks":"all that the page needs"}\n')), /^TypeError/)
+})
+
+await check('the page of a deleted topic is left without an error while it asks for the rights', async () => {
+  const asked = []
+  const { run, logged } = await open(404, (address, { signal }) => new Promise((resolve, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason))
+    if (asked.push(address) === 1) resolve({ ok: false, status: 404, json: async () => ({ error: 'no such topic' }) })
+  }))
+  strictEqual(asked.at(-1), 'api/me?')
+  run("location.hash = '#/topics'; go()")
+  await new Promise(resolve => setImmediate(resolve))
+  deepStrictEqual(logged, [])
 })
 
 await check('a page without answers keeps no verdict', async () => {

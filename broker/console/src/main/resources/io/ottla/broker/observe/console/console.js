@@ -71,9 +71,9 @@ async function refresh () {
       if (document.hidden) return pause()
     }
   } catch (failure) {
-    if (failure.status === 403 || failure.status === 404) await renewRights([], signal).then(showHeader, console.error)
+    if (failure.status === 403 || failure.status === 404) await renewRights([], signal).then(showHeader, logFault)
     if (signal.aborted) return
-    console.error(failure)
+    logFault(failure)
     // The browser has asked for a password, and the user gave none.
     if (failure.status === 401) return end(loginOffer('You are not logged in'))
     say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))

@@ -21,6 +21,11 @@ const overNetwork = promise => promise.catch(cause => { throw Object.assign(new 
 const reasonOf = (failure, silence = 'The broker does not answer.') =>
   (failure.isAnswer ? failure.message : failure.isSilence ? silence : `The page has failed: ${failure}`)
 
+/** Logs a fault of the page. The browser logs failed requests itself, and one that the page has aborted is no fault. */
+function logFault (failure) {
+  if (!failure.isAnswer && !failure.isSilence) console.error(failure)
+}
+
 /** Browsers remove the names . and .. from a path, and proxies may remove an empty one. So these go into the query. */
 const withSafeName = path => path.replace(/^(\w+\/\w+)\/(\.{0,2})(?=$|[/?])([^?]*)\??/, '$1/-$3?name=$2&')
 
