@@ -36,6 +36,11 @@ class JavaClass:
     def is_seeded(self) -> bool:
         return "@Seeded(" in self.text
 
+    def guarantee_tests(self) -> list[str]:
+        """Returns the class or its methods with @Guarantee, such as 'KillTest' or 'KillTest#method'."""
+        marked = re.findall(r"(?ms)^ *@Guarantee\(.*?(?:\bclass \w+[^.\w]|\bvoid (\w+)\()", self.text)
+        return [f"{self.simple_name}#{method}" if method else self.simple_name for method in marked]
+
     def is_named(self, test: str) -> bool:
         """Whether a name such as 'KillTest' or 'KillTest#method' fits this class."""
         name, _, method = test.partition("#")
@@ -60,8 +65,8 @@ class Suite:
         return subprocess.run(["git", *arguments], cwd=self.checkout, check=True, capture_output=True, text=True).stdout.splitlines()
 
     def promised(self) -> list[str]:
-        """Returns the classes and methods that the page of guarantees names."""
-        return sorted(set(re.findall(r"`(\w+Test(?:#\w+)?)`", (self.checkout / "docs/guarantees.md").read_text())))
+        """Returns the classes and methods that are marked as the test of a guarantee."""
+        return sorted({name for test in self.tests for name in test.guarantee_tests()})
 
     def simulations(self) -> dict[str, JavaClass]:
         found = (test for test in self.tests if test.is_seeded() and test.matches("*Simulation"))

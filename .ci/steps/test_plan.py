@@ -18,7 +18,7 @@ CHOSEN = {word for step in STEPS if not step.name.startswith(("kafka/", "laptops
 
 class Plan(unittest.TestCase):
     def test_each_promise_has_its_test(self) -> None:
-        names = re.findall(r"\w+Test\b(?:#\w+)?", (CHECKOUT / "docs/guarantees.md").read_text())
+        names = SUITE.promised()
         self.assertIn("KilledBrokersTest", names)
         for name in names:
             tests = [test for test in SUITE.tests if test.is_named(name)]

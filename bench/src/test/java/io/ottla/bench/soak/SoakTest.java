@@ -9,6 +9,7 @@ import io.ottla.bench.soak.cluster.Means;
 import io.ottla.bench.soak.fault.FaultKind;
 import io.ottla.bench.soak.history.History;
 import io.ottla.compat.process.Networks;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +48,7 @@ class SoakTest {
 
     /** A leader that is cut off goes on to acknowledge records, which it has to drop when it returns. */
     @Test
+    @Guarantee("durability")
     void withAcksFromTheLeaderAloneARealLossIsFound() throws Exception {
         assumeTrue(Networks.arePermitted(), "needs " + Means.NAMESPACES.description());
         // With this seed, each node is cut off in turn, long enough for an election. One of them may lead nothing.

@@ -32,8 +32,10 @@ class ManualLinksTest {
     private static final Pattern MENTION =
             Pattern.compile("(?:((?:\"[^\"]+\"(?:,| and| or)? )+)in )?(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
 
-    /** A test class in backticks, perhaps with a method after a number sign. */
-    private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+Test)(?:#(\\w+))?`");
+    /** The name of a guarantee on its page, such as {@code (`fencing`)}, and the annotation of its tests. */
+    private static final Pattern GUARANTEE = Pattern.compile("\\(`([a-z-]+)`\\)");
+
+    private static final Pattern MARK = Pattern.compile("(?m)^ *@Guarantee\\([^)]*\\)");
 
     private static final Pattern OWN_KEY_AT_CREATION = Pattern.compile("topics\\b.*--config[ ='\"]+ottla\\.[\\w.]+=");
 
@@ -103,16 +105,25 @@ class ManualLinksTest {
 
     @Test
     void eachGuaranteeNamesTestsThatExist() throws IOException {
-        String page = prose(PROJECT.resolve("docs/guarantees.md"));
-        List<MatchResult> named = NAMED_TEST.matcher(page).results().toList();
-        List<String> missing = new ArrayList<>();
-        for (MatchResult test : named) {
-            if (!hasTest(test.group(1), test.group(2))) {
-                missing.add(test.group());
+        Set<String> marked = new HashSet<>();
+        for (Path file : FILES) {
+            if (file.toString().endsWith("Test.java")) {
+                MARK.matcher(Files.readString(file))
+                        .results()
+                        .forEach(mark -> marked.addAll(firstGroups(QUOTED, mark.group())));
             }
         }
-        assertThat(named).isNotEmpty();
-        assertThat(missing).isEmpty();
+        assertThat(firstGroups(GUARANTEE, guarantees())).isNotEmpty().containsExactlyInAnyOrderElementsOf(marked);
+    }
+
+    /** Each item of a list is a guarantee, unless a colon introduces the list, as in "These are the limits:". */
+    @Test
+    void eachGuaranteeHasAName() throws IOException {
+        String page = guarantees();
+        String afterLimits = page.substring(page.indexOf("\n## ", page.indexOf("\n## Known limits") + 1));
+        Stream<String> items =
+                afterLimits.replaceAll(":\n(\n- .*)+", "").lines().filter(line -> line.startsWith("- "));
+        assertThat(items).isNotEmpty().allMatch(GUARANTEE.asPredicate());
     }
 
     /** Kafka's tool refuses these keys before it asks the broker. */
@@ -125,14 +136,12 @@ class ManualLinksTest {
         }
     }
 
-    private static boolean hasTest(String className, String method) throws IOException {
-        for (Path file : FILES) {
-            if (file.endsWith(className + ".java")
-                    && (method == null || Files.readString(file).contains("void " + method + "("))) {
-                return true;
-            }
-        }
-        return false;
+    private static String guarantees() throws IOException {
+        return prose(PROJECT.resolve("docs/guarantees.md"));
+    }
+
+    private static List<String> firstGroups(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     /** Collects all files, except those in the folders that Git ignores. */

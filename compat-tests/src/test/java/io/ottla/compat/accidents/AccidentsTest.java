@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Portion;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ottla survives each {@link Accident}. The full tier tries a few, and {@code -Daccidents=OLD_BACKUP,FULL_DISK} picks others.
  * In those and in the long tier, {@code ottla status} must also name the cause. */
+@Guarantee("durability")
 class AccidentsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("accidents.seconds", 150));
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Updates of five keys fill the disks of all nodes, within one segment. */
 @Tag("long")
+@Guarantee("full-disks")
 class FullOfUpdatesTest {
     private static final String TOPIC = "updates";
     private static final String LAG = "min.compaction.lag.ms";

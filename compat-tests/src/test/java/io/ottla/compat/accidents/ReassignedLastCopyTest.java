@@ -3,6 +3,7 @@ package io.ottla.compat.accidents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A reassignment keeps the old replica until the remaining ones are sound and on disk. */
 @Tag("long")
+@Guarantee("safe-reassignment")
 class ReassignedLastCopyTest {
     private static final TopicPartition FIRST = Numbers.PARTITIONS.getFirst();
 

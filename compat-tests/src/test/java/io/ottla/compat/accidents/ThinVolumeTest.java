@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three nodes flush each record to ext4 on thin volumes, whose store is full for a while. */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Guarantee("failed-fsync")
 class ThinVolumeTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
 

@@ -8,6 +8,7 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that clients without rights cannot find out which topics, groups and transactional ids exist. Sends each
  * request of {@link RightsTable} twice, for a missing and for an existing resource. Both answers must be the same.
  */
+@Guarantee("authorization")
 class HiddenResourcesTest {
     /** The address of a client that may do nothing. */
     private static final String STRANGER = "127.0.0.2";

@@ -6,6 +6,7 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * gets no error about rights. A client that lacks only one of them gets the error that the row names for it. All
  * clients are anonymous. The rules tell them apart by their addresses.
  */
+@Guarantee("authorization")
 class RightsOfEachApiTest {
     private static final int ADDRESSES_IN_A_ROW = 250;
 

@@ -1,5 +1,6 @@
 package io.ottla.compat.backup;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.OwnNetwork;
 import io.ottla.testkit.SeaweedFs;
 import java.time.Duration;
@@ -21,6 +22,7 @@ class RestoredClientsTest {
     }
 
     @Test
+    @Guarantee("restored-streams")
     void aStreamsApplicationLosesNoInput() throws Exception {
         OwnNetwork.run(LostClusterCases.class, AT_MOST);
     }
@@ -31,6 +33,7 @@ class RestoredClientsTest {
     }
 
     @Test
+    @Guarantee("restored-producers")
     void aProducerLivesThroughADeletion() throws Exception {
         OwnNetwork.run(DeletedTopicCases.class, AT_MOST);
     }

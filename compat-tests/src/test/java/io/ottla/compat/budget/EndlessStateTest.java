@@ -7,6 +7,7 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client that creates state without end is refused. Other clients go on, and the broker restarts on its folder. */
+@Guarantee("careless-clients")
 class EndlessStateTest {
     private static final String HEAP = "128m";
     private static final long BUDGET_BYTES = (128L << 20) / 100 * 45;

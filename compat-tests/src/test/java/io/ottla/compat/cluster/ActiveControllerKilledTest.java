@@ -7,6 +7,7 @@ import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * controller, and keep all acknowledged topics. {@code -Dquorum.kills=50} sets the number of kills.
  */
 @Tag("long")
+@Guarantee("durable-metadata")
 class ActiveControllerKilledTest {
     private static final int KILLS = Integer.getInteger("quorum.kills", 1);
 

@@ -7,6 +7,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A producer whose id has expired needs only the one retry that takes it from the former leader to the new one. */
 @Tag("long")
+@Guarantee("idempotence")
 class ExpiredProducerTest {
     private static final TopicPartition PARTITION = new TopicPartition("rare", 0);
 

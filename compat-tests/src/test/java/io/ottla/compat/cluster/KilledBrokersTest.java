@@ -7,6 +7,7 @@ import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Portion;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * read. Each of the three nodes has a replica of each partition. {@code -Dcluster.kills=100} sets the number of kills.
  * {@code -Dottla.seed} picks other moments.
  */
+@Guarantee("durability")
 class KilledBrokersTest {
     private static final int KILLS = Integer.getInteger("cluster.kills", 3);
     private static final int SECURED_KILLS = Integer.getInteger("cluster.kills", 1);

@@ -15,6 +15,7 @@ import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Portion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,6 +93,7 @@ class MoveTest {
     }
 
     @Test
+    @Guarantee("handover")
     void allNodesMoveAndOneGoesBack() throws Exception {
         found(ReferenceJvm.QUICK, Quorum.DYNAMIC, NodeSecurity.NONE);
         startApplications(ReferenceJvm.QUICK);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A share consumer works on while each node is killed in turn, and with them all leaders and coordinators. */
 @Tag("long")
+@Guarantee("queue-delivery")
 class QueueFailoverTest {
     private static final String NAME = "jobs";
     private static final int RECORDS = 1_200;

@@ -8,6 +8,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.FreePorts;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -69,6 +70,7 @@ class RollingUpgradeTest {
 
     @Test
     @EnabledIfSystemProperty(named = OLDER_HOME, matches = ".+")
+    @Guarantee("stored-data")
     void anOlderReleaseIsUpgradedAndOneNodeGoesBack() throws Exception {
         Path home = Path.of(System.getProperty(OLDER_HOME));
         Function<TargetSettings, Target> older = settings -> new OttlaProcess(settings, home);

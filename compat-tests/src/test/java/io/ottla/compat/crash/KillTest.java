@@ -4,6 +4,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A broker is killed under load several times and restarted on the same folder. Every acknowledged record is still
  * there, once and in order.
  */
+@Guarantee("durability")
 class KillTest {
     private static final long NUMBERS_A_ROUND = 500;
 

@@ -10,6 +10,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
+@Guarantee("durability")
 class PowerCutTest {
     private static final int CUTS = Integer.getInteger("power.cuts", 3);
 

@@ -6,6 +6,7 @@ import io.ottla.compat.Installation;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * requests of a real client to a third broker. Both brokers then get these requests unchanged, in all other versions,
  * and damaged.
  */
+@Guarantee("same-responses")
 class SameAnswersTest {
     private static final long SEED = Long.getLong("differential.seed", 20_260_101L);
     private static final int MUTATIONS_EACH = Integer.getInteger("differential.mutations", 12);

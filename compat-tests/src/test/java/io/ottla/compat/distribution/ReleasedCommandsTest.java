@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ToolProcess;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * The files of later releases have the lines that they add.
  */
 @Tag("long")
+@Guarantee("stable-interfaces")
 class ReleasedCommandsTest {
     /** The options of these are Kafka's own. */
     private static final Pattern TOOL = Pattern.compile("kafka-.*|topics|produce|consume|groups|configs");

@@ -6,6 +6,7 @@ import io.ottla.compat.FolderOwner;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * left, and adds more. One idempotent producer sends to all of them. So each broker must know the producer's last
  * sequence number.
  */
+@Guarantee("handover")
 class HandoverTest {
     @TempDir
     private Path folder;

@@ -8,6 +8,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A killed node leaves a journal. Programs that know none refuse its folder, until the node has stopped cleanly. */
 @Tag("long")
+@Guarantee("handover")
 class LeftJournalTest {
     /** Release 1.0.0, the last one without a journal. */
     private static final String OLDER_HOME = "ottla.older.home";

@@ -10,6 +10,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.FreePorts;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #main} made {@code schemas-1.0.0.zip} with that release, and wrote its answers to {@code schemas-1.0.0.txt}.
  * Neither file is ever made anew.
  */
+@Guarantee("stored-data")
 class StoredSchemasTest {
     private static final String STORED = "/datafolder/schemas-1.0.0";
 

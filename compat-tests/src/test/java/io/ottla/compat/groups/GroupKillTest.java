@@ -7,6 +7,7 @@ import io.ottla.compat.groups.Event.Committed;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * there.
  */
 @Tag("long")
+@Guarantee("durable-offsets")
 class GroupKillTest {
     private static final int PARTITIONS = 4;
 

@@ -10,6 +10,7 @@ import io.ottla.compat.process.ZooKeeperKafka;
 import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * skips none. Kafka then takes over the mirror's folder.
  */
 @Tag("long")
+@Guarantee("planned-promotion")
 class SwitchOverTest {
     private static final List<TopicPartition> PARTITIONS = IntStream.range(0, Applications.PARTITIONS)
             .mapToObj(index -> new TopicPartition(Applications.TOPIC, index))

@@ -1,5 +1,6 @@
 package io.ottla.compat.tier;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.OwnNetwork;
 import io.ottla.testkit.SeaweedFs;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The packaged broker with SeaweedFS as its store. The time limits that count are those of the cases. */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
+@Guarantee("tiered-records")
 class BucketTest {
     @BeforeEach
     void needsTheStore() {

@@ -9,6 +9,7 @@ import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.transactions.RawTransactions.Identity;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * batch once, and the transaction can continue. In calls of {@code produce}, the number before a value is its sequence
  * number.
  */
+@Guarantee("idempotence")
 class DeduplicationTest {
     // The versions of InitProducerId, Produce and EndTxn requests.
     private static final int INIT = 5;

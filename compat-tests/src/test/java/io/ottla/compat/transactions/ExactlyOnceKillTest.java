@@ -8,6 +8,7 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ class ExactlyOnceKillTest {
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
+    @Guarantee("exactly-once")
     void eachRecordArrivesOnce(TargetKind kind) throws Exception {
         run(kind, 4_000, kind == TargetKind.OTTLA ? 2 : 1);
     }

@@ -7,6 +7,7 @@ import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class FencingTest extends OnBothTargets {
 
     @Test
+    @Guarantee("fencing")
     void aNewProducerFencesTheOldOneAndAbortsItsTransaction() throws Exception {
         String topic = newTopic("second");
         try (Producer<String, String> first = Transactional.ready(target, topic)) {
@@ -96,6 +98,7 @@ class FencingTest extends OnBothTargets {
     }
 
     @Test
+    @Guarantee("fencing")
     void aTransactionIsAbortedAfterItsTimeout() throws Exception {
         String topic = newTopic("timeout");
         try (Producer<String, String> producer =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Tests which records of interleaved transactions a consumer with {@code read_committed} gets. */
+@Guarantee("read-committed")
 class IsolationTest extends OnBothTargets {
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** A script for all topics meets those of the coordinators. */
+@Guarantee("state-topics")
 class StateTopicsTest {
     private static final String INTERNAL = "io.ottla.controller.decide.TopicNames#INTERNAL";
     private static final String OFFSETS = "__consumer_offsets";

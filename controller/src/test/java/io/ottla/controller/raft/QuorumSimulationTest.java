@@ -2,6 +2,7 @@ package io.ottla.controller.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.EnumSet;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>Within a minute after the faults, the quorum commits again, and all members know the current voters.
  * </ul>
  */
+@Guarantee("durable-metadata")
 final class QuorumSimulationTest {
     private static final int STEPS = 1_000;
 

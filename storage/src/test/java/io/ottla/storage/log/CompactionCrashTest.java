@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import org.junit.jupiter.api.Tag;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * written value of a key must survive a kill. The last flushed value must survive a power failure.
  */
 @Tag("full")
+@Guarantee("compaction")
 class CompactionCrashTest {
     /** Scenarios of 45 steps. After its restart, the process dies again in one of the next 60 disk operations. */
     private static final CrashEverywhere CRASHES = new CrashEverywhere(CompactionScenario::new, 45, 60);

@@ -10,6 +10,7 @@ import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.state.RecoveredLog;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * Compares a log with a simple model after random operations, while the log is compacted step by step. Compaction may
  * remove a record only if the record has no key, or if the compacted part has a later record with the same key.
  */
+@Guarantee("compaction")
 class CompactionModelTest {
     private static final int STEPS = 60;
 

@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import org.junit.jupiter.api.Test;
@@ -14,12 +15,14 @@ class CrashTest {
 
     @Test
     @Seeded(36)
+    @Guarantee("durability")
     void aPowerFailureLosesNoFlushedRecord(Seeds seeds) {
         CRASHES.checkAfter(seeds, CrashScenario::startAfterPowerLoss);
     }
 
     @Test
     @Seeded(36)
+    @Guarantee("durability")
     void aKillLosesNoWrittenRecord(Seeds seeds) {
         CRASHES.checkAfter(seeds, CrashScenario::startAfterKill);
     }

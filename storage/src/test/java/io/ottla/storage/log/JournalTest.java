@@ -12,6 +12,7 @@ import io.ottla.storage.journal.JournalEntry;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Guarantee("durability")
 class JournalTest {
     private static final String[] MANY =
             IntStream.range(0, 15).mapToObj(i -> "value " + i).toArray(String[]::new);

@@ -9,6 +9,7 @@ import io.ottla.storage.log.repair.SourceTerms;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** A log gets its damaged records from another replica. Each segment has a few batches. */
+@Guarantee("replica-repair")
 class SegmentRepairTest {
     private static final int ROUNDS = 6;
     private static final long RECORD_BIT = Byte.SIZE * (RecordBatch.HEADER_SIZE + 8L);

@@ -5,12 +5,14 @@ import static io.ottla.storage.producer.ProducerTestBed.assertAccepted;
 import static io.ottla.storage.producer.ProducerTestBed.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the producers of a log that was copied from another cluster, and that clients now write to. */
+@Guarantee("restored-producers")
 class CopiedProducersTest {
     private final ProducerTestBed bed = new ProducerTestBed();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.net.tls.TlsLibrary;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ class TlsClusterTest {
 
     /** Also tests TLS between brokers: a record is acknowledged only after the other two brokers have fetched it. */
     @Test
+    @Guarantee("authentication")
     void recordsAreReplicatedAndReadOverMutualTls() throws Exception {
         TestStores stores = new TestStores(folder);
         Path keys = stores.keys("node");

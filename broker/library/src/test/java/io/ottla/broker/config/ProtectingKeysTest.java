@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.AccessPolicy;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A key that says who gets in, or with which rights, takes effect or stops the start by name. */
+@Guarantee("security-settings")
 class ProtectingKeysTest {
     @TempDir
     private Path folder;

@@ -8,6 +8,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.testkit.Guarantee;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 /** Tests that no password, right or wrong, appears in the log, in answers or in metrics. */
 @Timeout(120)
 @Tag("full")
+@Guarantee("hidden-passwords")
 class SecretsStayHiddenTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node starts while the disk of its second data folder is not mounted. */
 @Timeout(60)
+@Guarantee("unmounted-directory")
 class UnmountedFolderTest {
     @TempDir
     private Path data;

@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.PublicApi;
 import java.io.IOException;
 import java.net.URL;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>A record that gets a new component keeps its released constructor.
  */
+@Guarantee("stable-interfaces")
 class ReleasedApiTest {
     /** Writes the list of a release to the file that the argument names. Put that release's jars first on the class path. */
     public static void main(String[] arguments) throws IOException {

@@ -8,6 +8,7 @@ import io.ottla.broker.config.OwnKeys;
 import io.ottla.broker.config.Settings;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.testkit.Checkout;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>{@code ReleasedCommandsTest} in {@code compat-tests} has the commands.
  */
+@Guarantee("stable-interfaces")
 class ReleasedNamesTest {
     private static final List<String> SERVERS = List.of("console", "registry", "health", "control");
     private static final HttpClient HTTP =

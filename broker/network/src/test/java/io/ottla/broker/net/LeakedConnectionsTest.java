@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.net.ServerSettings.Connections;
 import io.ottla.broker.net.ServerSettings.ListenerLimits;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.Encoder;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application keeps more connections to a broker's only listener than the limit and the reserve have room for. */
 @Timeout(120)
+@Guarantee("careless-clients")
 class LeakedConnectionsTest {
     private static final int PLACES = 2;
 

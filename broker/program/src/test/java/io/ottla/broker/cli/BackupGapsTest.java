@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A point carries what it lacks, and each command names that. */
 @Tag("long")
 @Timeout(300)
+@Guarantee("backup-gaps")
 class BackupGapsTest extends TwoBackupSites {
     private void assertNamed(String gap, String created) {
         assertThat(created).contains("[" + gap + "]");

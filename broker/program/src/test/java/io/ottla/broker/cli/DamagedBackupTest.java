@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that a damaged, cut or missing object is named, and that no topic opens without its records. */
 @Tag("full")
 @Timeout(300)
+@Guarantee("damaged-backup")
 class DamagedBackupTest {
     private static BackupSite backup;
 

@@ -9,6 +9,7 @@ import io.ottla.broker.observe.hot.Share;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.log.CutFile;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With {@code --json}, standard output is one object with the fields that the manual lists. */
 @Tag("full")
 @Timeout(120)
+@Guarantee("stable-interfaces")
 class JsonResultsTest {
     @TempDir
     private Path folder;

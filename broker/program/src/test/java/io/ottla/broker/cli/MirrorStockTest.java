@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -80,6 +81,7 @@ class MirrorStockTest {
     }
 
     @Test
+    @Guarantee("promotion-checks")
     void aGapStopsAllPlannedStepsUntilItIsAccepted() throws Exception {
         for (String topic : List.of("app-counts-changelog", "side", "unread")) {
             source.create(topic, Map.of());

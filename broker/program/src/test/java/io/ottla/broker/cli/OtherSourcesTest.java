@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.RecordBatch;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests mirrors of sources that keep to the protocol, but do not behave like Kafka. */
 @Tag("long")
 @Timeout(300)
+@Guarantee("end-gap")
 class OtherSourcesTest {
     private static final String TOPIC = "table";
 

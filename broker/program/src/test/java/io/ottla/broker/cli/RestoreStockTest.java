@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The restore of a backup checks its cluster before it changes anything, and so does a dry run. */
 @Tag("long")
 @Timeout(300)
+@Guarantee("backup-gaps")
 class RestoreStockTest extends TwoBackupSites {
     private void join(KafkaConsumer<String, String> consumer) throws Exception {
         fresh.site.create("other", Map.of());

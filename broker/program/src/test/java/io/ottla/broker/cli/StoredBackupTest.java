@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.backup.format.Label;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.testkit.Checkout;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 @Timeout(300)
+@Guarantee("stored-data")
 class StoredBackupTest {
     private static final Map<String, String> WITH_ACLS = Map.of(
             "authorizer.class.name",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.remote.SavedState;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The restore from tiered storage takes stock like that of a backup. */
 @Tag("long")
 @Timeout(300)
+@Guarantee("backup-gaps")
 class TieredStockTest {
     private static final long RETENTION_MS = 9_000_000_000_000L;
 

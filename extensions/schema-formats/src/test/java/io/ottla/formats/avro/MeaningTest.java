@@ -6,6 +6,7 @@ import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Incompatibility;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value of a logical type keeps its meaning in each compatible version. */
+@Guarantee("schema-compatibility")
 class MeaningTest {
     private static final List<String> LOGICAL = Stream.of(
                     "int date, int time-millis, long time-micros, long timestamp-millis, long timestamp-micros,",

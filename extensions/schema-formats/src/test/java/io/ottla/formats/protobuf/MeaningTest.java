@@ -11,6 +11,7 @@ import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Each compatible version reads the values that were written, also those that were left out. */
+@Guarantee("schema-compatibility")
 class MeaningTest {
     private static final List<List<String>> ALIKE = List.of(
             List.of("int32", "int64", "uint32", "uint64", "bool", "sint32", "sint64"),

@@ -9,6 +9,7 @@ import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.image.Reference;
 import io.ottla.schemas.payload.PayloadCheck;
+import io.ottla.testkit.Guarantee;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Parsed schemas count against the heap. Here it is 16 MiB, of which a new schema may take 2 and a stored one 12. */
 @Tag("full")
+@Guarantee("schema-size")
 class DenseSchemasTest {
     private static final long HEAP_BYTES = 16 << 20;
 

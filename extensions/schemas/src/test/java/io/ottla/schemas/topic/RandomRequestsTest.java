@@ -8,6 +8,7 @@ import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.Subject;
 import io.ottla.schemas.image.Version;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Sends requests from a seed, valid and damaged, while the topic is compacted and the registry restarts. */
+@Guarantee("schema-ids")
 class RandomRequestsTest {
     private static final int STEPS = 120;
     private static final List<String> SUBJECTS = List.of("s", "t", "u", ":.c:s");

@@ -7,6 +7,7 @@ import io.ottla.junit.ClientProperties;
 import io.ottla.junit.OttlaExtension;
 import io.ottla.junit.OttlaTest;
 import io.ottla.junit.SchemaRegistryUrl;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.PublicApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * {@code api-1.0.0.txt} with the classes of that release. The file is never made anew.
  * The files of later releases have only the lines that they add.
  */
+@Guarantee("stable-interfaces")
 class ReleasedJunitApiTest {
     /** Writes the list of a release to the file that the argument names. Put that release's jars first on the class path. */
     public static void main(String[] arguments) throws IOException {

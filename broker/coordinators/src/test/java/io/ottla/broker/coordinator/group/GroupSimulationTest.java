@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.io.Uuid;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * coordinator moves at any time. After each event, no partition has two owners, no epoch has decreased, and the log
  * restores the state. Once all is quiet, each partition has an owner.
  */
+@Guarantee("one-owner")
 class GroupSimulationTest {
     private static final int PARTITIONS = 7;
     private static final int STEPS = 250;

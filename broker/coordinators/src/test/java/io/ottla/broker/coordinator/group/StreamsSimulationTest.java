@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.group.streams.task.TaskRole;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.api.ErrorCode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * After each step, no task runs twice, and the log restores the group, also when compacted. Once all is quiet, each
  * task has its owner and its standbys, and each thread knows where to query it.
  */
+@Guarantee("one-owner")
 class StreamsSimulationTest {
     private static final int STEPS = 150;
     private static final int THREADS = 6;

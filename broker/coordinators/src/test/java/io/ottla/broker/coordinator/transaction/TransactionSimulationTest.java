@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.EnumMap;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>Write cycles (G0) are allowed, since Kafka's transactions may interleave.
  */
+@Guarantee("atomic-transactions")
 class TransactionSimulationTest {
     private static final int STEPS = 2_000;
 

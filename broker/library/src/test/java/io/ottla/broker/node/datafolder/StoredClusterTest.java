@@ -4,6 +4,7 @@ import static io.ottla.broker.node.datafolder.SmallCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * clients found there.
  */
 @Timeout(300)
+@Guarantee("stored-data")
 class StoredClusterTest {
     private static final String STORED = "/datafolder/cluster-1";
 

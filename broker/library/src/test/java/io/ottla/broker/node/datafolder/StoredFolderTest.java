@@ -3,6 +3,7 @@ package io.ottla.broker.node.datafolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.StoredFolders;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * filled by {@link SmallCluster#fill}. {@code format-1.txt} has the data that clients must find.
  */
 @Timeout(300)
+@Guarantee("stored-data")
 class StoredFolderTest {
     private static final String STORED = "/datafolder/format-1";
 

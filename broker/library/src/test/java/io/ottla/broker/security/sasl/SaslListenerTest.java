@@ -10,6 +10,7 @@ import io.ottla.broker.dispatch.FullRequest;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
@@ -110,6 +111,7 @@ class SaslListenerTest {
     }
 
     @Test
+    @Guarantee("authentication")
     void everyApiExceptThoseOfLoginsClosesAnUnauthenticatedConnection() throws IOException {
         Set<ApiKey> ofLogins = EnumSet.of(ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE);
         for (ApiKey api : EnumSet.complementOf(EnumSet.copyOf(ofLogins))) {

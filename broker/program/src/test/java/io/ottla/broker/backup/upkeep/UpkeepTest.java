@@ -22,6 +22,7 @@ import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;
+import io.ottla.testkit.Guarantee;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** Tests that deleted records leave a backup, and that all others stay. */
+@Guarantee("safe-pruning")
 class UpkeepTest {
     private static final long DAY_MS = 86_400_000;
 

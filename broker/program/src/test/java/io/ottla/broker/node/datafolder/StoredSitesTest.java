@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 @Timeout(300)
+@Guarantee("stored-data")
 class StoredSitesTest {
     private static Ottla source;
     private static Ottla own;

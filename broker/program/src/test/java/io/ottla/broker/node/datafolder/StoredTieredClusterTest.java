@@ -8,6 +8,7 @@ import io.ottla.broker.cli.SalvagedRecords;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * found there. Neither file is ever made anew.
  */
 @Timeout(300)
+@Guarantee("stored-data")
 class StoredTieredClusterTest {
     private static final String STORED = "/datafolder/cluster-3";
 

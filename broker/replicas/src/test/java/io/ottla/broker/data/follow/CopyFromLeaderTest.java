@@ -11,6 +11,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Uuid;
@@ -127,6 +128,7 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    @Guarantee("durability")
     void withFlushMessagesTheNextFetchWaitsForTheFlush() {
         broker.setConfig("topic", "flush.messages", "1");
         leader.answer(ScriptedLeader.records(0, 1, "a"));

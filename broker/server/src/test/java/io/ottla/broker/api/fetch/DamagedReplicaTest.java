@@ -7,6 +7,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchResponse;
 import java.io.IOException;
@@ -71,6 +72,7 @@ class DamagedReplicaTest {
     }
 
     @Test
+    @Guarantee("replica-repair")
     void noReaderPassesKnownDamage() {
         noteHole(1);
         assertThat(read(0)).isEqualTo("0:a");

@@ -9,6 +9,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Consumers of a topic with a delay get each record when it is due: never earlier, and at most 100 ms later. */
+@Guarantee("delayed-delivery")
 class DelayedDeliveryTest {
     private static final String DELAY = "ottla.delivery.delay.ms";
 

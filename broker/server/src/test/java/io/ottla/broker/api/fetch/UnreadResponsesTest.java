@@ -11,6 +11,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.log.read.LogSlice;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.record.metadata.PartitionRecord;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Clients fetch from many partitions, and never read the responses. Each partition's records keep a file open. */
+@Guarantee("careless-clients")
 class UnreadResponsesTest {
     private static final int PARTITIONS = 2 * OPEN_FILES;
 

@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.message.ProduceResponse;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,7 @@ class FlushBeforeAckTest {
     }
 
     @Test
+    @Guarantee("durability")
     void acknowledgedRecordsSurviveAPowerFailure() {
         produce(-1, "a");
         produce(-1, "b");

@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.ProduceRequest;
@@ -39,6 +40,7 @@ class IdempotenceTest {
     }
 
     @Test
+    @Guarantee("idempotence")
     void theLastFiveBatchesAreRecognised() {
         for (int sequence = 0; sequence < 5; sequence++) {
             append(sequence, "v" + sequence);

@@ -13,6 +13,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ProduceRequest;
@@ -24,6 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A producer's later batches do not overtake its first one, which the broker has refused for a moment (KAFKA-15591). */
+@Guarantee("idempotence")
 class RetryOrderTest {
     private static final String TOPIC = ReplicatedTopic.NAME;
     private static final long PRODUCER = 7;

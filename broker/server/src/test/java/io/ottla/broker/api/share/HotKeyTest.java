@@ -13,6 +13,7 @@ import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A group that keeps each key's order, while one key has a long backlog. A record's value begins with its key. */
 @Tag("full")
+@Guarantee("hot-key")
 class HotKeyTest {
     private static final int BATCH_RECORDS = 500;
     private static final int LOOKAHEAD = 250_000;

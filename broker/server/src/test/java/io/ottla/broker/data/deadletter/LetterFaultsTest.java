@@ -10,6 +10,7 @@ import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ProduceRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A letter waits until it can be written. It is dropped only if its group no longer wants letters. */
+@Guarantee("dead-letters")
 class LetterFaultsTest {
     private final OtherLeader other = new OtherLeader();
 

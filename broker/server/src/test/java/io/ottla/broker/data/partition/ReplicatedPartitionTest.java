@@ -11,6 +11,7 @@ import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
@@ -32,6 +33,7 @@ class ReplicatedPartitionTest {
     private final SimulatedBroker broker = SimulatedBroker.start(2);
 
     @Test
+    @Guarantee("acks-all")
     void aWriteIsAcknowledgedWhenAllInSyncReplicasHaveIt() {
         ReplicatedTopic topic = new ReplicatedTopic(broker, 2, 1, 2, 3);
         Answered<ProduceResponse> written = topic.produce("a");
@@ -45,6 +47,7 @@ class ReplicatedPartitionTest {
     }
 
     @Test
+    @Guarantee("acks-all")
     void nothingIsWrittenWhileTooFewReplicasAreInSync() {
         ReplicatedTopic topic = new ReplicatedTopic(broker, 2, 1);
         Answered<ProduceResponse> refused = topic.produce("a");

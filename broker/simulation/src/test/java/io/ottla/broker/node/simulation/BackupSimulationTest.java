@@ -9,6 +9,7 @@ import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.io.Uuid;
@@ -37,6 +38,7 @@ class BackupSimulationTest {
 
     @Test
     @Seeded(60)
+    @Guarantee("complete-point")
     void eachPointRestoresToTheCommittedLogs(Seeds seeds) {
         long points;
         try (ExcuseTally tally = new ExcuseTally()) {

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
@@ -18,6 +19,7 @@ class ClusterSimulationTest {
 
     @Test
     @Seeded(250)
+    @Guarantee({"same-records", "durability", "atomic-transactions"})
     void acknowledgedRecordsSurviveAllFaults(Seeds seeds) {
         try (ExcuseTally tally = new ExcuseTally()) {
             seeds.forEach(seed -> run(seed, tally::add));

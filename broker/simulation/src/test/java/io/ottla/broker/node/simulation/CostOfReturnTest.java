@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.TransactionMarker;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the bytes that node 3 fetches when it returns to an old compacted log, which node 1 leads. */
 @Tag("full")
+@Guarantee("deleted-keys")
 class CostOfReturnTest {
     private static final int BATCH_BYTES = 10_000;
     private static final long WEEK_MS = 604_800_000;

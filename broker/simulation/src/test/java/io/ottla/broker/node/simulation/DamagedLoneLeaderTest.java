@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader that is alone in sync has lost records which no follower has copied. */
 @Tag("full")
+@Guarantee("lone-leader-handover")
 class DamagedLoneLeaderTest {
     private final ScriptedPartition partition = new ScriptedPartition(Long.getLong("ottla.seed", 1));
 

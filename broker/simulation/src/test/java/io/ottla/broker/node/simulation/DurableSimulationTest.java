@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.EnumSet;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * the whole cluster. The failures tear writes, and meet full disks, starts and one damaged journal.
  */
 @Tag("full")
+@Guarantee("durability")
 class DurableSimulationTest {
     private static final int PATIENCE_MS = 60_000;
     private static final int STORM_STEPS = 300;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * cluster has got {@code log.flush.interval.messages=1}. The power fails right after an answer.
  */
 @Tag("long")
+@Guarantee("durability")
 class DurableStateSimulationTest {
     private static final String SETTING = "log.flush.interval.messages";
     private static final int PATIENCE_MS = 60_000;

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation excuses only what the manual admits and the run has declared. */
+@Guarantee("known-losses")
 class ExcusesTest {
     private static final String PAGE = "docs/guarantees.md";
     private static final Pattern NAMED_ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|");

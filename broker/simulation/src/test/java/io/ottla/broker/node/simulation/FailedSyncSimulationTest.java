@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * then the power fails. Each replica must still have all committed records that it has counted as flushed.
  */
 @Tag("full")
+@Guarantee("failed-fsync")
 class FailedSyncSimulationTest {
     private static final int PATIENCE_MS = 60_000;
 

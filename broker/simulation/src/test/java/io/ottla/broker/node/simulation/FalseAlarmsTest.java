@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A sound cluster meets disturbances in which no node can do better than another. */
 @Tag("long")
+@Guarantee("false-alarms")
 class FalseAlarmsTest {
     private static SimulatedCluster founded(long seed) {
         SimulatedCluster cluster = new SimulatedCluster(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.message.ProduceResponse;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One topic fills the disks of all its replicas. Whatever frees them has to work on full disks. */
 @Tag("full")
+@Guarantee("full-disks")
 class FullDisksTest {
     private static final int ROOM_BYTES = 700_000;
     private static final int VALUE_BYTES = 10_000;

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A reassignment or a repair deletes a copy only when the one that replaces it is sound and on disk. */
 @Tag("full")
+@Guarantee("safe-reassignment")
 class LastCopyTest {
     private static final int BATCHES = 11;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ class MirrorSimulationTest {
 
     @Test
     @Seeded(value = 100, fullMax = 3)
+    @Guarantee("mirror-prefix")
     void aMirrorIsAPrefixOfItsSourceOrHasStopped(Seeds seeds) {
         long planned = seeds.sum(seed -> new Run(seed).run());
         if (seeds.areMany()) {

@@ -8,6 +8,7 @@ import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.retention.Retention;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The coordinators' topics have got a shape that this controller would have refused. */
 @Tag("full")
+@Guarantee("state-topics")
 class MisshapenStateTopicsTest {
     private static final String OFFSETS = "__consumer_offsets";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.node.simulation.ClusterPlan.Trait;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file names of node 1 ignore case. Two partitions never share a folder there. */
 @Tag("full")
+@Guarantee("names-without-case")
 class NamesWithoutCaseTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final String CLASH = "Its file system ignores case";

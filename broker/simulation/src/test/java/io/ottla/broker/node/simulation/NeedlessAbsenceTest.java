@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Replicas that all suspect themselves at once, or wrongly, do not stop their partition. */
 @Tag("full")
+@Guarantee("false-alarms")
 class NeedlessAbsenceTest {
     private final ScriptedPartition partition = new ScriptedPartition(Long.getLong("ottla.seed", 1));
     private final SimulatedCluster cluster = partition.cluster;

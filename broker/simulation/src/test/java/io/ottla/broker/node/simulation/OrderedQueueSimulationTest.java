@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
@@ -9,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Runs a share group that keeps each key's order through a storm of faults. {@link KeyHistory} has the added checks. */
+@Guarantee("order-by-key")
 class OrderedQueueSimulationTest {
     /** About every other seed lets records pass a backlog. */
     private static final int SEEDS_WITH_BACKLOG = 30;

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transaction for which no marker will come is ended by the partition's leader. All others are left alone. */
 @Tag("full")
+@Guarantee("orphaned-transactions")
 class OrphanedTransactionTest {
 
     /** Six rounds, which last a minute by default. */

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.job.JobKind;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged replicas fetch only the damaged records, and stay in sync. Node 1 leads. */
 @Tag("full")
+@Guarantee("replica-repair")
 class RangeRepairTest {
     private static final long PRODUCER_ID = 1L << 41;
 

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.Collection;
@@ -68,6 +69,7 @@ class ReversalSimulationTest {
 
     @Test
     @Seeded(100)
+    @Guarantee("reversal")
     void aReversedTopicEqualsItsSourceAndHasSavedTheRest(Seeds seeds) {
         long cuts = seeds.sum(seed -> new Run(new SplittableRandom(seed)).run());
 

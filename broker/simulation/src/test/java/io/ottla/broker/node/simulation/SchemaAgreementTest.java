@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.JoinGroupRequest;
 import java.nio.ByteBuffer;
@@ -81,6 +82,7 @@ class SchemaAgreementTest {
     }
 
     @Test
+    @Guarantee("schemas-without-leader")
     void producersOfKnownSchemasStartAtOnceWithoutALeader() {
         registry.create(1, 1, Map.of("cleanup.policy", "compact"));
         int other = after(registry.leader());

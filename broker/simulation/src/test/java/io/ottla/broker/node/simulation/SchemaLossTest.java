@@ -9,6 +9,7 @@ import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.remote.Era;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** An id gets no second schema after its record is lost, even if no node remembers it. */
 @Tag("long")
+@Guarantee("schema-ids-not-reused")
 class SchemaLossTest {
     private static final int PATIENCE_MS = 20_000;
     private static final Map<String, String> COMPACTED = Map.of("cleanup.policy", "compact");

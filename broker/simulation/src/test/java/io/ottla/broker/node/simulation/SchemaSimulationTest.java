@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.Collections;
@@ -28,6 +29,7 @@ class SchemaSimulationTest {
 
     @Test
     @Seeded(6)
+    @Guarantee("schema-ids")
     void anIdKeepsItsSchemaAndNoAcknowledgedChangeIsLost(Seeds seeds) {
         seeds.forEach(SchemaSimulationTest::run);
     }

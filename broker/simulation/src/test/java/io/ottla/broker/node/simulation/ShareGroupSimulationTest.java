@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -16,6 +17,7 @@ class ShareGroupSimulationTest {
 
     @Test
     @Seeded(12)
+    @Guarantee("queue-delivery")
     void eachRecordIsAcceptedOrBecomesADeadLetter(Seeds seeds) {
         seeds.forEach(seed -> run(new SplittableRandom(seed), false));
     }

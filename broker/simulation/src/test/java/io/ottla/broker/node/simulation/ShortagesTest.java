@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the {@link Shortages} alone. {@link ClusterSimulationTest} draws them among many other accidents. */
 @Tag("long")
+@Guarantee("shortages")
 class ShortagesTest {
     @Test
     @Seeded(40)

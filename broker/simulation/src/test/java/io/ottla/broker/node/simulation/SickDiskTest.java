@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Syncs or reads are slow or hang. Node 2 has one shard, and one of two partitions on each of its disks, if it has two. */
 @Tag("full")
+@Guarantee("slow-disk")
 class SickDiskTest {
     private static final int NODE = 2;
     private static final String WITHOUT_CLIENTS = TieredPlan.TOPIC;

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Guarantee;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole nodes with the usual timeouts stand still. */
 @Tag("full")
+@Guarantee("silent-node")
 class SilentNodeTest {
     private static SimulatedCluster founded() {
         SimulatedCluster cluster =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Node 3 returns to a compacted topic, which node 1 leads. */
 @Tag("full")
+@Guarantee("deleted-keys")
 class StaleReplicaTest {
     /** A fetch brings two batches, and a throttled follower then pauses for about a second. */
     private static final String BYTES_PER_SECOND = "1000";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller suspects a broker before its session has ended, and some partitions cannot do without that broker. */
 @Tag("full")
+@Guarantee("false-alarms")
 class SuspectedBrokerTest {
     private final SimulatedCluster cluster =
             new SimulatedCluster(new ClusterPlan(Pace.USUAL, 3, 2, Set.of()), new SplittableRandom(1));

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.configdef.TopicKeyTable.Way;
+import io.ottla.testkit.Guarantee;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The same cluster arrives alike by a mirror, a backup and a tiered bucket. The commands tell of each difference. */
 @Tag("full")
+@Guarantee("same-settings")
 class ThreeWaysTest {
 
     private static final List<Row> TABLE = List.of(

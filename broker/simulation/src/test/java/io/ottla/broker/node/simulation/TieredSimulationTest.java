@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.tier.ClusterClaim;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
@@ -28,6 +29,7 @@ class TieredSimulationTest {
 
     @Test
     @Seeded(12)
+    @Guarantee("tiered-records")
     void tieredRecordsSurviveAllFaults(Seeds seeds) {
         seeds.forEach(TieredSimulationTest::run);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.dirs.MetaProperties;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files vanish under node 1, which leads a partition. */
 @Tag("full")
+@Guarantee("vanished-directory")
 class VanishedFolderTest {
     private static final int NOTICE_MS = 10_000;
 

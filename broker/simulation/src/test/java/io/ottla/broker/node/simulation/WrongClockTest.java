@@ -6,6 +6,7 @@ import io.ottla.controller.decide.token.CreateDelegationToken;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.SecurityImage.DelegationToken;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,7 @@ class WrongClockTest {
 
     @ParameterizedTest
     @EnumSource(names = {"JUMP", "START_OF_ALL"})
+    @Guarantee("wrong-clock")
     void recordsAndProducersOutlastAClockThatIsAhead(Fault fault) {
         cluster.found();
         cluster.run(500);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** The brokers' defaults for topics differ. One broker's default deletes nothing, and those of most brokers do. */
 @Tag("full")
+@Guarantee("wrong-clock")
 class WrongDefaultsTest {
     /** The checks of the cluster allow retention in this topic. */
     private static final String TOPIC = TieredPlan.TOPIC;

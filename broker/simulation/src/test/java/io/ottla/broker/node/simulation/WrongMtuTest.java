@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.node.simulation.LinkFaults.Direction;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The network drops one node's large packets, and passes its heartbeats and all other small messages. */
 @Tag("long")
+@Guarantee("large-packets")
 class WrongMtuTest {
     private String settings = "leader.imbalance.check.interval.seconds=2";
 

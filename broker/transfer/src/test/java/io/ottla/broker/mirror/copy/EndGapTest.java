@@ -6,6 +6,7 @@ import io.ottla.broker.api.MirroredTopic;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests a compacted source that has sent the record at offset 0, and sends nothing for the offsets 1 to 9. */
+@Guarantee("end-gap")
 class EndGapTest {
     private static final long SOURCE_END = 10;
     private static final long NOT_FOUND = -1;

@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ListGroupsResponse;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that moves from broker 2 to broker 1, between their lists, is not taken for absent. */
+@Guarantee("same-settings")
 class MovingCoordinatorTest {
 
     private int coordinator = 2;

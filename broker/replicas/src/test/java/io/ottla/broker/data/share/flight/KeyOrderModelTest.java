@@ -6,6 +6,7 @@ import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.share.state.StateBatch;
 import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.storage.Backoff;
+import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.api.ErrorCode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * coordinator has each earlier one of its key as finished, and then it must be on offer, unless a limit is reached. Runs
  * have hot keys, stuck records, gaps as from transactions or compaction, and a first leader that knows no order.
  */
+@Guarantee("order-by-key")
 class KeyOrderModelTest {
     private static final int COMMANDS = 500;
     private static final int DRAIN_PAUSE_MS = 100_000;
