@@ -71,23 +71,23 @@
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
     <avro.version>1.12.2</avro.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <logback.version>1.6.6</logback.version>
-    <lz4.version>1.13.0</lz4.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.17.1</lz4.version>
+    <netty.version>4.2.22.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <zstd.version>1.6.0-3</zstd.version>
 
     <!-- Build-time and test-time dependencies. -->
     <ap-loader.version>4.5-13</ap-loader.version>
@@ -100,7 +100,7 @@
     <flink.version>2.2.0</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <junit.version>6.1.3</junit.version>
@@ -228,6 +228,13 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+        <!-- Annotations, which nothing reads at runtime. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>
