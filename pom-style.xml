@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>pom.xml</relativePath>
   </parent>
   <!-- Checks the format and the style of all Java files. As a module of its own, it runs while the others compile. It

@@ -4,7 +4,7 @@
 
   <groupId>io.ottla</groupId>
   <artifactId>ottla</artifactId>
-  <version>1.2.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Ottla</name>
   <description>A broker that speaks the Apache Kafka protocol.</description>
@@ -50,11 +50,20 @@
     <module>compat-tests/reference</module>
     <module>compat-tests/reference/former</module>
     <module>compat-tests</module>
+    <module>compat-tests/artifacts</module>
     <module>bench</module>
     <module>compat-tests/report</module>
   </modules>
 
   <properties>
+    <!-- Ottla's version. "package/version NEW" sets it here, and in the few files that cannot read it. -->
+    <revision>1.2.0</revision>
+    <!-- The name of a published jar on the module path: its artifact's name, with dots. Java derives the same name from
+         the file's name, so it holds for each release. -->
+    <module.name/>
+    <!-- The phase that writes the version into a copy of each POM. A build that installs nothing saves that time. -->
+    <flatten.phase>install</flatten.phase>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -515,6 +524,8 @@
       <id>release</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <!-- So the POM inside each jar has the version too. -->
+        <flatten.phase>process-resources</flatten.phase>
       </properties>
       <build>
         <plugins>
@@ -621,6 +632,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -717,6 +735,45 @@
                 </fileset>
               </filesets>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Other projects cannot resolve ${revision}, so installed and deployed POMs get its value. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <!-- The last version that runs on Maven 3.8. -->
+        <version>1.8.0</version>
+        <executions>
+          <execution>
+            <id>write-version</id>
+            <phase>${flatten.phase}</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven's own execution would run before all others of its phase, such as the one above. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-last</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

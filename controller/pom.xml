@@ -4,10 +4,14 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-controller</artifactId>
   <name>Ottla :: controller</name>
+
+  <properties>
+    <module.name>ottla.controller</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

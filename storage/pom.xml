@@ -4,10 +4,14 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-storage</artifactId>
   <name>Ottla :: storage</name>
+
+  <properties>
+    <module.name>ottla.storage</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -53,6 +57,11 @@
             <configuration>
               <!-- Maven resolves this jar even in a build without tests, such as that of bin/ottla. -->
               <skip>false</skip>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>${module.name}.tests</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
               <includes>
                 <include>io/ottla/storage/disk/sim/*</include>
               </includes>

@@ -4,12 +4,13 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-wire</artifactId>
   <name>Ottla :: wire</name>
 
   <properties>
+    <module.name>ottla.wire</module.name>
     <specs.directory>${project.build.directory}/specs</specs.directory>
     <generated.directory>${project.build.directory}/generated-sources/wire</generated.directory>
   </properties>

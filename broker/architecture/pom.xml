@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-architecture</artifactId>
@@ -12,6 +12,7 @@
   <description>Tests of the rules that hold across all modules, and of the manual's links.</description>
 
   <properties>
+    <module.name>ottla.architecture</module.name>
     <!-- Each JVM would read all classes again. -->
     <tier.forks>1</tier.forks>
   </properties>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-console</artifactId>
@@ -12,6 +12,7 @@
   <description>The web console and its page.</description>
 
   <properties>
+    <module.name>ottla.broker.console</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-coordinators</artifactId>
   <name>Ottla :: coordinators</name>
   <description>The coordinators of groups, transactions and share groups.</description>
+
+  <properties>
+    <module.name>ottla.broker.coordinators</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

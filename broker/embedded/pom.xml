@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker</artifactId>
@@ -12,6 +12,7 @@
   <description>A broker inside any JVM, as one jar that brings no dependencies.</description>
 
   <properties>
+    <module.name>ottla.broker</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-library</artifactId>
@@ -12,6 +12,7 @@
   <description>A broker inside any JVM: its API, its settings, and the node that joins all modules.</description>
 
   <properties>
+    <module.name>ottla.broker.library</module.name>
     <!-- The tests of "cluster" wait longest. They come early, so that others run meanwhile. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>

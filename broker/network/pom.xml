@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-network</artifactId>
   <name>Ottla :: network</name>
   <description>Connections, logins, rights, the steps of every request, and the shards.</description>
+
+  <properties>
+    <module.name>ottla.broker.network</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-parent</artifactId>
@@ -102,6 +102,11 @@
               <configuration>
                 <!-- Maven resolves this jar even in a build without tests, such as that of bin/ottla. -->
                 <skip>false</skip>
+                <archive>
+                  <manifestEntries>
+                    <Automatic-Module-Name>${module.name}.tests</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
               </configuration>
             </execution>
           </executions>

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-program</artifactId>
   <name>Ottla :: program</name>
   <description>The program that bin/ottla runs: a broker, and the commands.</description>
+
+  <properties>
+    <module.name>ottla.program</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-replicas</artifactId>
   <name>Ottla :: replicas</name>
   <description>Partitions, their replication, and a broker's link to the controller.</description>
+
+  <properties>
+    <module.name>ottla.broker.replicas</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

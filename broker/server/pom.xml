@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-server</artifactId>
   <name>Ottla :: server</name>
   <description>The handlers of all APIs, tiered storage, schemas and monitoring.</description>
+
+  <properties>
+    <module.name>ottla.broker.server</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-simulation</artifactId>
   <name>Ottla :: simulation</name>
   <description>Tests that run whole clusters in virtual time, on simulated disks and networks.</description>
+
+  <properties>
+    <module.name>ottla.simulation</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

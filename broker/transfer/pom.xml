@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-broker-parent</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>ottla-broker-transfer</artifactId>
@@ -12,6 +12,7 @@
   <description>Carries topics and groups to another cluster, for mirrors and restores.</description>
 
   <properties>
+    <module.name>ottla.broker.transfer</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- Ends the build: prints its slowest test classes, and checks its skipped tests. -->
@@ -19,6 +19,19 @@
       <version>${project.version}</version>
     </dependency>
     <!-- These dependencies only make this module the last one. -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-artifact-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-bench</artifactId>
@@ -61,7 +74,7 @@
     <dependency>
       <groupId>com.example</groupId>
       <artifactId>orders-with-oldest-versions</artifactId>
-      <version>${project.version}</version>
+      <version>1</version>
       <type>pom</type>
       <scope>test</scope>
       <exclusions>
@@ -74,7 +87,7 @@
     <dependency>
       <groupId>com.example</groupId>
       <artifactId>orders-with-spring-boot-3</artifactId>
-      <version>${project.version}</version>
+      <version>1</version>
       <type>pom</type>
       <scope>test</scope>
       <exclusions>

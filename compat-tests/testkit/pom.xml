@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- Helpers for the tests of several modules: seeds, free ports, disks that can be filled up or fail, and a store for S3. -->
   <artifactId>ottla-testkit</artifactId>
   <name>Ottla :: testkit</name>
+
+  <properties>
+    <module.name>ottla.testkit</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-config-codegen</artifactId>
   <name>Ottla :: config-codegen</name>
   <description>The code generator for configuration keys, which it reads from Kafka's classes.</description>
+
+  <properties>
+    <module.name>ottla.config.codegen</module.name>
+  </properties>
 
   <dependencies>
     <!-- These libraries bring in all of Kafka. Other modules may use this module at test scope only. -->

@@ -4,12 +4,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-plugin-bridge</artifactId>
   <name>Ottla :: plugin-bridge</name>
   <description>Runs plug-ins that were written for Apache Kafka.</description>
+
+  <properties>
+    <module.name>ottla.plugin.bridge</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

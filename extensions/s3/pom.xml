@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-s3</artifactId>
@@ -12,6 +12,7 @@
   <description>Lets tiered storage use a bucket with the API of Amazon S3.</description>
 
   <properties>
+    <module.name>ottla.s3</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 
@@ -238,22 +239,10 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven's own execution would run before the one above. -->
+      <!-- Named here, so that the root POM's execution runs after the one above. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-install</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>install-relocated</id>
-            <goals>
-              <goal>install</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-schema-formats</artifactId>
@@ -12,6 +12,7 @@
   <description>Avro, Protobuf and JSON Schema for the schema registry.</description>
 
   <properties>
+    <module.name>ottla.schema.formats</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-schemas</artifactId>
@@ -12,6 +12,7 @@
   <description>The core of the schema registry.</description>
 
   <properties>
+    <module.name>ottla.schemas</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 
@@ -55,6 +56,11 @@
             <configuration>
               <!-- Maven resolves this jar even in a build without tests, such as that of bin/ottla. -->
               <skip>false</skip>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>${module.name}.tests</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
               <includes>
                 <include>io/ottla/schemas/fake/*</include>
                 <include>io/ottla/schemas/TestRegistry*</include>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-junit-spring</artifactId>
@@ -12,6 +12,7 @@
   <description>A broker for Spring tests, which runs in the test's JVM in place of Spring Kafka's embedded one.</description>
 
   <properties>
+    <module.name>ottla.junit.spring</module.name>
     <tier.forks>1</tier.forks>
     <!-- Lets JDK 17 compile a project's tests. Only their JVM has to be newer. -->
     <maven.compiler.release>17</maven.compiler.release>

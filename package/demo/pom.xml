@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-demo</artifactId>
@@ -12,6 +12,7 @@
   <description>The demo 'bin/ottla demo', which sends cricket matches through a broker.</description>
 
   <properties>
+    <module.name>ottla.demo</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

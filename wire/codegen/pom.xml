@@ -4,13 +4,14 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-wire-codegen</artifactId>
   <name>Ottla :: wire-codegen</name>
 
   <properties>
+    <module.name>ottla.wire.codegen</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-applications</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-applications-reactor</artifactId>
   <name>Ottla :: applications :: Reactor Kafka</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-applications</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-applications-spring-boot</artifactId>
   <name>Ottla :: applications :: Spring Boot</name>

@@ -4,7 +4,7 @@
   <!-- Has no parent. Ottla's pom would change the versions of the client's dependencies. -->
   <groupId>io.ottla</groupId>
   <artifactId>ottla-client-any-version</artifactId>
-  <version>1.2.0</version>
+  <version>1</version>
   <packaging>pom</packaging>
   <name>Ottla :: client versions :: any</name>
   <description>The parent of the modules here. Each copies one version of the Java client to a folder.</description>

@@ -3,7 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ottla</groupId>
   <artifactId>ottla-client-versions</artifactId>
-  <version>1.2.0</version>
+  <!-- These modules are never published, so their version stays the same. -->
+  <version>1</version>
   <packaging>pom</packaging>
   <name>Ottla :: client versions</name>
   <description>The versions of the Java client that are tested, each copied to target/(version).</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-reference</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ottla-former-reference</artifactId>
   <packaging>pom</packaging>

@@ -5,11 +5,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-example-junit</artifactId>
   <name>Ottla :: example with JUnit</name>
+
+  <properties>
+    <!-- In your project, write the version of Ottla that you have installed. -->
+    <ottla.version>${revision}</ottla.version>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -19,7 +24,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -42,13 +47,13 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -5,11 +5,16 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-example-spring</artifactId>
   <name>Ottla :: example with Spring</name>
+
+  <properties>
+    <!-- In your project, write the version of Ottla that you have installed. -->
+    <ottla.version>${revision}</ottla.version>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -20,7 +25,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit-spring</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -56,13 +61,13 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-compat-tests</artifactId>
-      <version>1.2.0</version>
+      <version>${ottla.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

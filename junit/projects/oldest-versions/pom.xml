@@ -4,7 +4,7 @@
   <!-- This project has no parent. It uses the oldest versions that docs/testing.md promises, with SLF4J 1.7. -->
   <groupId>com.example</groupId>
   <artifactId>orders-with-oldest-versions</artifactId>
-  <version>1.2.0</version>
+  <version>1</version>
   <name>Ottla :: junit in a project with the oldest versions</name>
 
   <properties>
@@ -59,6 +59,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
+          <!-- The search for changed dependencies warns that this project has no main classes. -->
+          <useIncrementalCompilation>false</useIncrementalCompilation>
           <testExcludes>
             <!-- This test needs Spring. -->
             <testExclude>greetings/*</testExclude>
@@ -69,6 +71,15 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+      </plugin>
+      <!-- This project has only tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
       </plugin>
       <!-- Without this plugin, "mvn spotless:apply" in the root folder would fail at this module. -->
       <plugin>

@@ -10,7 +10,7 @@
   </parent>
   <groupId>com.example</groupId>
   <artifactId>orders-with-spring-boot-3</artifactId>
-  <version>1.2.0</version>
+  <version>1</version>
   <name>Ottla :: junit in a project with Spring Boot 3</name>
 
   <properties>
@@ -79,6 +79,14 @@
   <build>
     <testSourceDirectory>../src</testSourceDirectory>
     <plugins>
+      <!-- This project has only tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
       <!-- Without this plugin, "mvn spotless:apply" in the root folder would fail at this module. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>

@@ -10,7 +10,7 @@
   </parent>
   <groupId>com.example</groupId>
   <artifactId>orders-with-spring-versions</artifactId>
-  <version>1.2.0</version>
+  <version>1</version>
 
   <properties>
     <java.version>17</java.version>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>1.2.0</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-tools</artifactId>
@@ -12,6 +12,7 @@
   <description>Apache Kafka's command line tools, and what makes them start fast.</description>
 
   <properties>
+    <module.name>ottla.tools</module.name>
     <tier.forks>1</tier.forks>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-client-any-version</artifactId>
-    <version>1.2.0</version>
+    <version>1</version>
     <relativePath>../any-version.xml</relativePath>
   </parent>
   <artifactId>ottla-client-version-2.1</artifactId>
