@@ -166,6 +166,7 @@
                     <include>com/**</include>
                     <include>io/**</include>
                     <include>org/**</include>
+                    <include>META-INF/MANIFEST.MF</include>
                     <include>META-INF/LICENSE</include>
                     <include>META-INF/NOTICE</include>
                     <include>META-INF/licenses/**</include>
@@ -181,10 +182,18 @@
                     <exclude>META-INF/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Only this module's manifest stays. Shade's transformer for manifests fails at the folders of classes
+                     that "mvn test" gives it in place of jars. -->
+                <filter><artifact>com.*:*</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>org.*:*</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.netty:*</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-wire</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-storage</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-schemas</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-controller</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-plugin-bridge</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
+                <filter><artifact>io.ottla:ottla-broker-*</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>
               </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
-              </transformers>
               <!-- The names of system properties move too, so a project's settings of a library do not reach the broker. -->
               <relocations>
                 <relocation>
