@@ -5,7 +5,16 @@ import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'node:assert'
 import { createContext, runInContext } from 'node:vm'
 import { runScripts } from './sources.mjs'
 
+const PATIENCE_MS = 10_000
 let failures = 0
+
+const turn = () => new Promise(resolve => setImmediate(resolve))
+
+async function until (awaited, isDone) {
+  for (const endMs = Date.now() + PATIENCE_MS; !isDone(); await turn()) {
+    if (Date.now() > endMs) throw new Error(`timed out while waiting for ${awaited}`)
+  }
+}
 
 // Keeps the text that the script gives it, and ignores the rest.
 class Element {
@@ -45,9 +54,11 @@ async function open (status, fetch = async () => ({ ok: false, status, json: asy
     fetch
   })
   runScripts(context)
-  await new Promise(resolve => setImmediate(resolve))
+  await turn()
   const run = code => runInContext(code, context)
-  return { timers, said, logged, run, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
+  // Waits until the page has dealt with an answer or a failure, and plans its next request.
+  const settled = () => until('the page to plan its next request', () => timers.length > 0)
+  return { timers, said, logged, run, settled, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
 }
 
 async function check (name, run) {
@@ -68,7 +79,7 @@ await check('a page whose login is refused asks for the password only once', asy
 await check('only a failure of the network is blamed on the broker', async () => {
   const said = async fetch => {
     const page = await open(200, fetch)
-    while (page.timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+    await page.settled()
     return page.said.join()
   }
   const brokenOff = new ReadableStream({ start: stream => stream.error(new TypeError('network error')) })
@@ -80,7 +91,7 @@ await check('only a failure of the network is blamed on the broker', async () =>
 await check('only a fault of the page is logged', async () => {
   const logged = async (status, fetch) => {
     const page = await open(status, fetch)
-    while (page.timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+    await page.settled()
     return page.logged.join()
   }
   strictEqual(await logged(404), '')
@@ -96,17 +107,17 @@ await check('the page of a deleted topic is left without an error while it asks 
   }))
   strictEqual(asked.at(-1), 'api/me?')
   run("location.hash = '#/topics'; go()")
-  await new Promise(resolve => setImmediate(resolve))
+  await turn()
   deepStrictEqual(logged, [])
 })
 
 await check('a page without answers keeps no verdict', async () => {
   let die
-  const { run, timers } = await open(200, () => new Promise((resolve, reject) => { die = reject }))
+  const { run, settled } = await open(200, () => new Promise((resolve, reject) => { die = reject }))
   const verdict = run("h('div', null, 'All is well')")
   run('main').querySelector = selector => selector === '.conditions' ? verdict : null
   die(new TypeError('Failed to fetch'))
-  while (timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+  await settled()
   strictEqual(verdict.text, 'The state of the cluster is unknown')
 })
 
