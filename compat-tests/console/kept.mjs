@@ -3,7 +3,7 @@
 
 import { strictEqual } from 'node:assert'
 import { createContext, runInContext } from 'node:vm'
-import { runScripts } from './sources.mjs'
+import { ADDRESS, network, runScripts } from './sources.mjs'
 
 const KEPT_MS = 5_000
 let failures = 0
@@ -19,15 +19,14 @@ function open () {
     }
     return kept.get(address).json
   }
-  const element = { append () {}, setAttribute () {}, replaceChildren () {}, querySelector: () => it.openMessage ?? null }
+  const element = { childNodes: [], append () {}, setAttribute () {}, replaceChildren () {}, querySelector: () => it.openMessage ?? null }
   const context = createContext({
-    document: { getElementById: () => element, createElement: () => element, querySelectorAll: () => [], addEventListener () {} },
-    location: { hash: '' },
+    document: { baseURI: ADDRESS, getElementById: () => element, createElement: () => element, querySelectorAll: () => [], addEventListener () {} },
     addEventListener () {},
     AbortController,
     AbortSignal,
     URLSearchParams,
-    fetch: async address => address.startsWith('live/') ? new Promise(() => {}) : { ok: true, text: async () => JSON.stringify(answer(address)) }
+    ...network(async address => address.startsWith('live/') ? new Promise(() => {}) : { ok: true, text: async () => JSON.stringify(answer(address)) })
   })
   runScripts(context)
   runInContext('Date', context).now = () => it.nowMs

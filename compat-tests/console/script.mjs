@@ -3,7 +3,7 @@
 
 import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'node:assert'
 import { createContext, runInContext } from 'node:vm'
-import { runScripts } from './sources.mjs'
+import { ADDRESS, network, runScripts } from './sources.mjs'
 
 const PATIENCE_MS = 10_000
 let failures = 0
@@ -29,36 +29,47 @@ class Element {
   get text () { return this.childNodes.map(child => child.text ?? String(child)).join(' ') }
 }
 
+// The place in the header that says what is wrong. It holds one text or none.
+class Notice extends Element {
+  insertBefore ({ text }) {
+    this.replaceChildren({ text, nodeName: '#text', remove: () => this.replaceChildren(), replaceWith: next => this.insertBefore(next) })
+  }
+
+  get lastChild () { return this.childNodes[0] }
+}
+
 // Runs the script. The broker answers each request for a live page with this status, unless there is another fetch.
-async function open (status, fetch = async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) })) {
-  const [timers, said, logged] = [[], [], []]
+async function open (status, fetch = async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) }), address = ADDRESS) {
+  const [timers, said, logged, deadlines] = [[], [], [], []]
+  const notice = new Notice()
   const context = createContext({
     document: {
+      baseURI: address,
       body: {},
-      getElementById: () => new Element(),
+      getElementById: id => id === 'trouble' ? notice : new Element(),
       createElement: () => new Element(),
       createElementNS: () => new Element(),
       createTextNode: text => said.push(text) && { text },
       querySelectorAll: () => [],
       addEventListener () {}
     },
-    location: { hash: '' },
     console: { error: failure => logged.push(String(failure)) },
     addEventListener () {},
     clearTimeout () {},
     setTimeout: run => timers.push(run),
     AbortController,
-    AbortSignal,
+    AbortSignal: { any: signals => AbortSignal.any(signals), timeout: () => deadlines[deadlines.push(new AbortController()) - 1].signal },
     URLSearchParams,
     TextDecoderStream,
-    fetch
+    ...network(fetch, address)
   })
   runScripts(context)
   await turn()
   const run = code => runInContext(code, context)
   // Waits until the page has dealt with an answer or a failure, and plans its next request.
   const settled = () => until('the page to plan its next request', () => timers.length > 0)
-  return { timers, said, logged, run, settled, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
+  const expire = () => deadlines.forEach(deadline => deadline.abort(new DOMException('signal timed out', 'TimeoutError')))
+  return { timers, said, logged, notice, run, settled, expire, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
 }
 
 async function check (name, run) {
@@ -109,6 +120,59 @@ await check('the page of a deleted topic is left without an error while it asks 
   run("location.hash = '#/topics'; go()")
   await turn()
   deepStrictEqual(logged, [])
+})
+
+await check('a request that the browser refuses to make is a fault of the page', async () => {
+  const { run, logged } = await open(503)
+  const topic = run("new Topic('t')")
+  await topic.tell(run("ask('now', { body: 'a GET has no body' })"))
+  match(topic.notice.text, /^The page has failed: TypeError/)
+  match(logged.join(), /^TypeError/)
+})
+
+await check('a page leaves the password in its address out of its requests, and goes to the address without it', async () => {
+  const asked = []
+  const { run, said } = await open(200, address => new Promise(() => asked.push(address)), 'http://olga:sesame@localhost:9405/behind/proxy/#/topics')
+  deepStrictEqual([asked, said], [['live/topics?sort=rate'], []])
+  strictEqual(run('location.replacement'), 'http://localhost:9405/behind/proxy/#/topics')
+  strictEqual((await open(503)).run('location.replacement'), undefined)
+})
+
+await check('a page says so if any of its requests stays unanswered', async () => {
+  for (const [hash, unanswered] of [['#/', 'api/me?'], ['#/topics/t', 'api/topics/t/count?id=1']]) {
+    const asked = []
+    const { notice, settled, expire } = await open(200, (address, { signal }) => new Promise((resolve, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason))
+      asked.push(address)
+      if (address !== unanswered) resolve(new Response('{"id":1,"user":null,"unlimited":true}\n'))
+    }), ADDRESS + hash)
+    await until(unanswered, () => asked.includes(unanswered))
+    expire()
+    await settled()
+    match(notice.text, /^The broker does not answer/)
+  }
+})
+
+await check('a fault in a search or a dialog is logged, and a refusal is not', async () => {
+  const steps = ["new TopicSearch('topics/t/search?', () => {}).run()", "new HotSearch('hot').run()",
+    "new Dialog('Change', {}).attempt(() => ask('now'))", "new Topic('t').tell(ask('now'))",
+    "new Topic('t').post('', '')", "new Topic('t').showAll({})"]
+  for (const step of steps) {
+    const logged = async status => {
+      const page = await open(200, async address => address.startsWith('live/') ? new Promise(() => {}) : new Response('no JSON', { status }))
+      await page.run(step)
+      return page.logged.map(line => line.split(':')[0])
+    }
+    deepStrictEqual([step, await logged(200), await logged(400)], [step, ['SyntaxError'], []])
+  }
+})
+
+await check('the notice of a page leaves with that page', async () => {
+  const { run, notice, settled } = await open(200, async address => address === 'live/now' ? new Response('{"error":"a reason"}', { status: 500 }) : new Promise(() => {}))
+  await settled()
+  strictEqual(notice.text, 'a reason')
+  run("location.hash = '#/topics'; go()")
+  strictEqual(notice.text, '')
 })
 
 await check('a page without answers keeps no verdict', async () => {

@@ -57,7 +57,9 @@ const figure = text => page.locator('.figures div', { hasText: text }).waitFor()
 const texts = selector => page.locator(selector).filter({ visible: true }).allInnerTexts()
 
 // Opens a browser profile, in which these users answer the questions for a password, one after the other.
-async function logIn (...users) {
+const logIn = (...users) => openAs(users[0], broker.console, users)
+
+async function openAs (user, address, users) {
   await page?.context().close()
   page = await (await browser.newContext()).newPage()
   page.setDefaultTimeout(PATIENCE_MS)
@@ -73,8 +75,8 @@ async function logIn (...users) {
     unlessAborted('Fetch.continueWithAuth', { requestId, authChallengeResponse: username ? { response: 'ProvideCredentials', username, password: PASSWORD } : { response: 'CancelAuth' } })
   })
   await session.send('Fetch.enable', { handleAuthRequests: true, patterns: [{ resourceType: 'Document' }] })
-  await page.goto(broker.console)
-  await page.locator('#user', { hasText: users[0] }).waitFor()
+  await page.goto(address)
+  await page.locator('#user', { hasText: user }).waitFor()
 }
 
 // Opens a page, which must have exactly these buttons for changes, and no blank for a lacking right.
@@ -172,6 +174,19 @@ const STEPS = {
     await page.locator('.message summary').first().click()
     deepStrictEqual(await texts('.head button, .message button, #send'), ['Find hot keys'])
     await fits(page, 'team-member-link')
+  },
+
+  async 'a password in the address logs her in, and is gone after her logout' () {
+    await openAs('olga', `${broker.console.replace('//', `//olga:${PASSWORD}@`)}/#/topics/pay.notes`, ['sam'])
+    await page.locator('[name=partition]').selectOption('2')
+    await button('Copy link').click()
+    strictEqual(await page.locator('.link').innerText(), `${broker.console}/#/topics/pay.notes?partition=2`)
+    strictEqual(prompts, 0)
+    await button('Log out').click()
+    await sees('You are logged out')
+    await button('Log in').click()
+    await page.locator('#user bdi').waitFor()
+    deepStrictEqual(await texts('#user bdi'), ['sam'])
   },
 
   async 'he writes only to the topics of his team' () {

@@ -73,10 +73,9 @@ async function refresh () {
   } catch (failure) {
     if (failure.status === 403 || failure.status === 404) await renewRights([], signal).then(showHeader, logFault)
     if (signal.aborted) return
-    logFault(failure)
     // The browser has asked for a password, and the user gave none.
     if (failure.status === 401) return end(loginOffer('You are not logged in'))
-    say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))
+    say(plain(explain(failure, 'The broker does not answer. Trying again.')))
     main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
     if (failure.status === 403) {
@@ -104,6 +103,7 @@ function go () {
   const [pattern, make] = ROUTES.find(([candidate]) => candidate.test(location.hash)) ?? ROUTES[0]
   document.querySelectorAll('dialog').forEach(dialog => dialog.close())
   announce()
+  say('')
   if (page !== null) main.focus()
   page?.leave?.()
   page = make(...(pattern.exec(location.hash)?.slice(1).map(nameIn) ?? []))
@@ -128,4 +128,6 @@ document.addEventListener('visibilitychange', () => document.hidden ? pause() : 
 addEventListener('click', event => event.target.id === 'skip' && focusOn(main, event))
 addEventListener('keydown', event => event.key === '/' && !event.target.closest('input, textarea, select') &&
   focusOn(main.querySelector('input[type=search]'), event))
+// A password in the address would log its user in at each reload, even after a logout. The browser has the login by now.
+if (new URL(document.baseURI).username !== '') location.replace(HOME + location.search + location.hash)
 go()

@@ -92,7 +92,7 @@ class Dialog {
     try {
       await step()
     } catch (failure) {
-      this.problem.textContent = plain(reasonOf(failure, silence))
+      this.problem.textContent = plain(explain(failure, silence))
       this.element.open ? this.showForm() : announce(h('span', { class: 'bad' }, this.problem.textContent))
     } finally {
       this.element.ariaBusy = this.isBusy = false

@@ -43,7 +43,7 @@ class HotSearch {
       this.report = await ask(this.path)
       this.status = this.report.topics.length > 0 ? `Sampled at ${time(Date.now()).slice(0, 8)}` : 'No recent records. Search again while producers write.'
     } catch (failure) {
-      this.status = reasonOf(failure)
+      this.status = explain(failure)
     }
     this.isRunning = false
     refresh()

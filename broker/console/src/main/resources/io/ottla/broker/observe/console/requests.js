@@ -17,20 +17,29 @@ let hasSchemas = false
 /** Marks a failure of the network. Any other failure is the page's own. */
 const overNetwork = promise => promise.catch(cause => { throw Object.assign(new Error(cause.message, { cause }), { isSilence: true }) })
 
-/** Says why a step has failed: in the broker's words, by `silence` if the broker has not answered, or as a fault of the page. */
-const reasonOf = (failure, silence = 'The broker does not answer.') =>
-  (failure.isAnswer ? failure.message : failure.isSilence ? silence : `The page has failed: ${failure}`)
-
 /** Logs a fault of the page. The browser logs failed requests itself, and one that the page has aborted is no fault. */
 function logFault (failure) {
   if (!failure.isAnswer && !failure.isSilence) console.error(failure)
 }
 
+/** Says why a step has failed: in the broker's words, by `silence` if the broker has not answered, or as a fault of the page, which it also logs. */
+function explain (failure, silence = 'The broker does not answer.') {
+  logFault(failure)
+  return failure.isAnswer ? failure.message : failure.isSilence ? silence : `The page has failed: ${failure}`
+}
+
+/** The address of the console. Unlike the document's own, it never has a password, with which browsers refuse a request. */
+const HOME = location.origin + location.pathname
+
 /** Browsers remove the names . and .. from a path, and proxies may remove an empty one. So these go into the query. */
 const withSafeName = path => path.replace(/^(\w+\/\w+)\/(\.{0,2})(?=$|[/?])([^?]*)\??/, '$1/-$3?name=$2&')
 
-async function request (path, options) {
-  const answer = await overNetwork(fetch(withSafeName(path), options))
+/** Makes a request. It fails as unanswered unless its whole answer arrives within `PATIENCE_MS`. */
+async function request (path, options = {}) {
+  const signal = AbortSignal.any([AbortSignal.timeout(PATIENCE_MS), options.signal].filter(Boolean))
+  // For a request that the browser refuses to make, fetch would fail as it does without a network.
+  const made = new Request(new URL(withSafeName(path), HOME), { ...options, signal })
+  const answer = await overNetwork(fetch(made))
   if (answer.headers?.has('X-Ottla-Writes')) {
     writes = answer.headers.get('X-Ottla-Writes')
     hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
@@ -58,7 +67,7 @@ const unlessForbidden = (asked, otherwise) => asked.catch(failure => {
 
 /** Yields an answer, and then each changed one, until the broker ends the request after some seconds. */
 async function * follow (path, signal) {
-  const answer = await request(`live/${path}`, { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
+  const answer = await request(`live/${path}`, { signal })
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let text = ''; ;) {
     const { value, done } = await overNetwork(reader.read())

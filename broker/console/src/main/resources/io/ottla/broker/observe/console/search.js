@@ -46,7 +46,7 @@ class TopicSearch {
       if (!signal.aborted) this.add(answer)
     } catch (failure) {
       if (signal.aborted) return
-      this.trouble = plain(reasonOf(failure))
+      this.trouble = plain(explain(failure))
       // A quota, an election or another user's search passes by itself.
       failure.status === UNAVAILABLE ? await new Promise(resolve => setTimeout(resolve, INTERVAL_MS)) : this.stop()
     }

@@ -18,7 +18,7 @@ function wantedIn (query) {
 
 /** Returns a notice. Browsers open the clipboard only to HTTPS and localhost. */
 async function copyLink () {
-  const link = location.origin + location.pathname + location.hash
+  const link = HOME + location.hash
   const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false)
   return [isCopied ? 'Copied: ' : 'Copy this link: ', h('code', { class: 'link' }, link)]
 }

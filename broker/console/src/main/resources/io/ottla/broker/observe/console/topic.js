@@ -162,7 +162,7 @@ class Topic {
 
   /** Shows the notice that a task returns, or its failure. */
   async tell (task) {
-    this.notice = await task.catch(failure => h('span', { class: 'warning' }, plain(reasonOf(failure))))
+    this.notice = await task.catch(failure => h('span', { class: 'warning' }, plain(explain(failure))))
     this.redraw()
   }
 
@@ -203,7 +203,7 @@ class Topic {
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
       if (sent.doubts) this.notice = [this.notice, '. ', h('span', { class: 'warning' }, plain(sent.doubts.join(' ')))]
     } catch (failure) {
-      this.notice = h('span', { class: 'warning' }, plain(reasonOf(failure, 'The broker did not answer. The message may have been stored')))
+      this.notice = h('span', { class: 'warning' }, plain(explain(failure, 'The broker did not answer. The message may have been stored')))
       if (failure.status === NEEDS_SCHEMA) {
         this.refused = { query, body }
         this.notice = [this.notice, ' ', button('Send as plain bytes', this.sendPlain)]
@@ -247,7 +247,7 @@ class Topic {
       if (found) this.complete.set(placeOf(message), found)
       this.notice = found ? '' : `Message ${placeOf(message)} can no longer be read`
     } catch (failure) {
-      this.notice = reasonOf(failure)
+      this.notice = explain(failure)
     }
     refresh()
   }
