@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts a class of the demo in a small JVM of its own, so that the demo can kill it. */
+/**
+ * Starts a class of the demo in a small JVM of its own. The demo starts all its children here, so that each has a
+ * {@link Lifeline}.
+ */
 public final class JavaProcess {
     private JavaProcess() {}
 
@@ -19,6 +22,7 @@ public final class JavaProcess {
                 "-Xmx64m",
                 "-cp",
                 System.getProperty("java.class.path"),
+                Lifeline.class.getName(),
                 mainClass.getName()));
         command.addAll(arguments);
         try {

@@ -1,7 +1,6 @@
 package io.ottla.demo.client;
 
 import io.ottla.demo.plot.Audience;
-import io.ottla.demo.plot.DemoEvent;
 import io.ottla.demo.plot.Member;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +17,8 @@ final class MemberMain {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Member member = new Member(Audience.SCOREBOARD, args[0]);
         ClientSettings settings = ClientSettings.of(args[1], args[2], args[3]);
-        MemberLoop loop = Members.follower(member, settings, event -> report(out, event));
+        MemberLoop loop = Members.follower(
+                member, settings, event -> MemberLines.write(event).ifPresent(out::println));
         Thread running = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(loop, running), "leave"));
         loop.run();
@@ -31,14 +31,6 @@ final class MemberMain {
             running.join(GONE_WITHIN);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void report(PrintStream out, DemoEvent event) {
-        MemberLines.write(event).ifPresent(out::println);
-        if (out.checkError()) {
-            // The demo reads this output. An error means that the demo was killed. Nothing else would end this process.
-            Runtime.getRuntime().halt(1);
         }
     }
 }

@@ -33,9 +33,7 @@ public final class MemberProcess implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(name));
         arguments.addAll(List.of(settings.arguments()));
         Process process = JavaProcess.start(MemberMain.class, arguments);
-        MemberProcess started = new MemberProcess(new Member(Audience.SCOREBOARD, name), process, events);
-        Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop-" + name));
-        return started;
+        return new MemberProcess(new Member(Audience.SCOREBOARD, name), process, events);
     }
 
     public Member member() {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.demo.client.JavaProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +22,11 @@ public final class StuckPacker implements AutoCloseable {
     }
 
     /** Takes an order from the shop that the arguments name, and prints it. */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws InterruptedException {
         try (ShareConsumer<String, String> consumer = new Shop(args[0], args[1]).consumer(Stage.PACKING)) {
             for (ConsumerRecord<String, String> order : consumer.poll(ORDER_WITHIN)) {
                 System.out.println(order.value());
-                // The input ends with the demo, so this process does not outlive it.
-                System.in.transferTo(OutputStream.nullOutputStream());
+                Thread.currentThread().join();
             }
         }
     }
@@ -44,7 +42,7 @@ public final class StuckPacker implements AutoCloseable {
         return process.pid();
     }
 
-    /** Kills the process. Its input stays open, so it has no chance to leave its group. */
+    /** Kills the process, so that it has no chance to leave its group. */
     @Override
     public void close() {
         process.toHandle().destroyForcibly();

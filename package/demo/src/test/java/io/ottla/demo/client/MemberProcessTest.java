@@ -26,8 +26,9 @@ class MemberProcessTest {
     @Test
     @Timeout(120)
     void aKillLosesNoReportThatIsStillUnread(@TempDir Path folder) throws IOException, InterruptedException {
+        Path asked = folder.resolve("asked");
         Path reported = folder.resolve("reported");
-        Process process = JavaProcess.start(Reporter.class, List.of(reported.toString()));
+        Process process = JavaProcess.start(Reporter.class, List.of(asked.toString(), reported.toString()));
         BlockingQueue<DemoEvent> events = new LinkedBlockingQueue<>();
         try (MemberProcess member = new MemberProcess(MEMBER, process, event -> {
             events.add(event);
@@ -35,10 +36,8 @@ class MemberProcessTest {
             process.onExit().join();
         })) {
             assertThat(events.take()).isEqualTo(FIRST);
-            process.getOutputStream().close();
-            while (!Files.exists(reported)) {
-                Thread.sleep(10);
-            }
+            Files.createFile(asked);
+            await(reported);
 
             member.kill();
 
@@ -46,15 +45,21 @@ class MemberProcessTest {
         }
     }
 
-    /** Makes its last report when its input ends. Then it creates the file of its argument, and waits for the kill. */
+    private static void await(Path file) throws InterruptedException {
+        while (!Files.exists(file)) {
+            Thread.sleep(10);
+        }
+    }
+
+    /** Makes its last report when the first file exists. Then it creates the second, and waits for the kill. */
     static final class Reporter {
         private Reporter() {}
 
         public static void main(String[] args) throws IOException, InterruptedException {
             System.out.println(MemberLines.write(FIRST).orElseThrow());
-            System.in.readAllBytes();
+            await(Path.of(args[0]));
             System.out.println(MemberLines.write(LAST).orElseThrow());
-            Files.createFile(Path.of(args[0]));
+            Files.createFile(Path.of(args[1]));
             Thread.currentThread().join();
         }
     }
