@@ -579,6 +579,8 @@
                 <configuration>
                   <!-- Comments leave out what a name says, and generated ones have Kafka's plain text. -->
                   <doclint>none</doclint>
+                  <!-- The jars have module names, but no module-info. So their libraries belong on the class path. -->
+                  <legacyMode>true</legacyMode>
                   <quiet>true</quiet>
                   <use>false</use>
                   <detectOfflineLinks>false</detectOfflineLinks>
