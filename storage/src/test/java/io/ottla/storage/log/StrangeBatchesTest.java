@@ -105,7 +105,7 @@ class StrangeBatchesTest {
 
     /**
      * Appends a batch as if a client had sent it before the topic's cleanup policy became {@code compact}. Under other
-     * policies, the broker normally does not unpack compressed batches. So it misses errors inside them.
+     * policies, {@code ottla.compression.check=sample} unpacks few compressed batches. So it misses errors inside them.
      */
     private void send(ByteBuffer batch) {
         // Changing the timestamp updates the CRC.
@@ -113,7 +113,8 @@ class StrangeBatchesTest {
         long maxTimestamp = header.maxTimestamp();
         header.stampMaxTimestamp(TimestampType.CREATE_TIME, maxTimestamp + 1);
         header.stampMaxTimestamp(TimestampType.CREATE_TIME, maxTimestamp);
-        Admission admission = BatchAdmission.decide(batch, 9, BatchRules.DEFAULTS, bed.nowMs);
+        BatchRules outsideTheSample = BatchRules.DEFAULTS.unpacking(BatchRules.Unpack.IF_NEEDED);
+        Admission admission = BatchAdmission.decide(batch, 9, outsideTheSample, bed.nowMs);
         assertThat(admission).isInstanceOf(Admission.Admitted.class);
         ByteBuffer admitted = ((Admission.Admitted) admission).batch().bytes();
         assertThat(bed.stage(admitted)).isInstanceOf(StageResult.Appended.class);

@@ -15,13 +15,13 @@ import java.util.Optional;
  * Checks the records that a client sends for one partition: they must be a single batch that the topic accepts. The
  * error codes and the order of the checks are Kafka's. Any thread may call this class.
  *
- * <p>An uncompressed batch is checked record by record, which is cheap. Of a compressed batch, normally only the header
- * is checked. The batch is unpacked only when
+ * <p>By default, each batch is checked record by record. {@link BatchRules.Unpack} can spare a compressed batch that
+ * work, so that only its header is checked. It is still unpacked when
  *
  * <ul>
  *   <li>the topic requires it: records need keys, have a maximum age or size, or are stored with another compression;
  *   <li>the header is suspicious. For example, its largest timestamp is too far in the future;
- *   <li>the caller asks for it, by {@link BatchRules.Unpack} or with a {@link RecordCheck}.
+ *   <li>the caller passes a {@link RecordCheck}.
  * </ul>
  *
  * <p>A batch with a plausible header and invalid records is refused only if it is unpacked.
@@ -164,8 +164,14 @@ public final class BatchAdmission {
         if (refused != null) {
             return refused;
         }
-        if (packing.compression() != source || !inspection.offsetsInOrder()) {
+        if (packing.compression() != source) {
             return repack(batch, packing, rules, inspection);
+        }
+        if (!inspection.offsetsInOrder()) {
+            // Kafka corrects the offsets of compressed records only if it changes their compression.
+            return source == Compression.NONE
+                    ? repack(batch, packing, rules, inspection)
+                    : refuse(UNKNOWN_SERVER_ERROR, "the offsets of the compressed records do not count up from 0");
         }
         long statedTimestamp = batch.maxTimestamp();
         stampTimestamp(batch, rules, inspection.maxTimestamp());

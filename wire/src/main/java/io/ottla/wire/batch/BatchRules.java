@@ -84,7 +84,7 @@ public record BatchRules(
 
         /** Kafka's default for a topic, and Ottla's own limits. */
         public static final Unpacking DEFAULTS = new Unpacking(
-                DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, Unpack.IF_NEEDED);
+                DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, Unpack.ALWAYS);
 
         /** The largest block that a codec may unpack at once. Rebuilding a batch takes as much memory. */
         long blockBytesMax() {

@@ -73,11 +73,6 @@ class AdmissionConformanceTest {
     private static void compare(
             String where, Admission.Admitted admitted, ReferenceValidator.Outcome expected, BatchRules rules) {
         RecordBatch batch = admitted.batch();
-        if (expected.cause() instanceof UnsupportedOperationException) {
-            // Kafka tries to correct the offsets of compressed records, and fails because of a bug.
-            assertThat(admitted.repacked()).as(where).isTrue();
-            return;
-        }
         assertThat(expected.error()).as("%s: admitted, but %s", where, expected).isEqualTo(ErrorCode.NONE);
         batch.stampLeaderEpoch(ReferenceValidator.LEADER_EPOCH);
         if (rules.timestamps().type() == TimestampType.LOG_APPEND_TIME) {

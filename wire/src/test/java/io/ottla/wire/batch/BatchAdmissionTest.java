@@ -16,7 +16,9 @@ class BatchAdmissionTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final int VERSION = 13;
     private static final byte[] VALUE = "value".getBytes(StandardCharsets.US_ASCII);
-    private static final BatchRules RULES = BatchRules.DEFAULTS;
+
+    /** The rules for a batch outside the sample of {@code ottla.compression.check=sample}. */
+    private static final BatchRules RULES = BatchRules.DEFAULTS.unpacking(BatchRules.Unpack.IF_NEEDED);
 
     @ParameterizedTest
     @EnumSource

@@ -75,10 +75,7 @@ class DamagedCompressionTest {
                 ReferenceValidator.validate(ByteBuffer.wrap(ReferenceBatches.bytes(bytes)), VERSION, rules, NOW);
         Admission ottla = BatchAdmission.decide(bytes, VERSION, rules, NOW);
         boolean isRight = switch (ottla) {
-            // Kafka fails at its own attempt to correct the offsets.
-            case Admission.Admitted admitted ->
-                kafka.error() == ErrorCode.NONE
-                        || (admitted.corrected() && kafka.cause() instanceof UnsupportedOperationException);
+            case Admission.Admitted admitted -> kafka.error() == ErrorCode.NONE;
             case Admission.Refused refused ->
                 kafka.error() == refused.error() || (kafka.error() == ErrorCode.NONE && stopsConsumers(kafka.batch()));
         };

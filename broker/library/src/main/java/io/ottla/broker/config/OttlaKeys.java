@@ -131,7 +131,7 @@ final class OttlaKeys {
 
     /** Reads {@value #COMPRESSION_CHECK}. Throws a {@link SettingsException} for an unknown value. */
     static CompressionCheck compressionCheck(Map<String, String> given) {
-        String text = given.getOrDefault(COMPRESSION_CHECK, "sample");
+        String text = given.getOrDefault(COMPRESSION_CHECK, "all");
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "sample" -> CompressionCheck.SAMPLE;
             case "all" -> CompressionCheck.ALL;

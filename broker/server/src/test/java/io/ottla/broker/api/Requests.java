@@ -47,7 +47,7 @@ public final class Requests {
     public final FetchHandler fetch;
 
     public Requests(SimulatedBroker broker) {
-        this(broker, CompressionCheck.SAMPLE);
+        this(broker, CompressionCheck.ALL);
     }
 
     public Requests(SimulatedBroker broker, CompressionCheck check) {

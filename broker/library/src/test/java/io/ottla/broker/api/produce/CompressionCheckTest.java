@@ -12,30 +12,49 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TimestampType;
 import io.ottla.wire.io.BufferRecords;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which compressed batches are unpacked, with batches that have a sound header and damaged records. */
 class CompressionCheckTest {
     private static final String VALUE = "some value ".repeat(20);
+    private static final int LENGTH_AT = 8;
     private static final int CRC_AT = 17;
+    private static final int LAST_OFFSET_DELTA_AT = 23;
+    private static final int RECORD_COUNT_AT = 57;
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
-    private Requests requests = new Requests(broker);
+    private Requests requests = new Requests(broker, settings("sample").compressionCheck());
 
     @BeforeEach
     void createTopics() {
         broker.createTopic("plain", 1);
         broker.createTopic("compacted", 1, "cleanup.policy", "compact");
         broker.createTopic("tiny", 1, "max.message.bytes", "70");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void defaultSettingsRefuseBadBatchesAfterManySoundOnes(Compression compression) {
+        requests = new Requests(broker, Settings.builder().build().compressionCheck());
+        ByteBuffer endsEarly = statingTwoRecords(compression, 0, 1);
+        endsEarly.limit(endsEarly.limit() - 10).putInt(LENGTH_AT, endsEarly.limit() - RecordBatch.LENGTH_PREFIX_SIZE);
+
+        assertThat(sendLate(statingTwoRecords(compression, 0, 1))).isEqualTo(ErrorCode.NONE);
+        assertThat(sendLate(statingTwoRecords(compression, 300, 301))).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
+        assertThat(sendLate(statingTwoRecords(compression, 0))).isEqualTo(ErrorCode.INVALID_RECORD);
+        assertThat(sendLate(withRightCrc(endsEarly))).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
     @ParameterizedTest
@@ -107,7 +126,7 @@ class CompressionCheckTest {
 
     @Test
     void theSettingHasADefaultAndRefusesOtherValues() {
-        assertThat(Settings.builder().build().compressionCheck()).isEqualTo(CompressionCheck.SAMPLE);
+        assertThat(Settings.builder().build().compressionCheck()).isEqualTo(CompressionCheck.ALL);
         assertThatThrownBy(() -> settings("true")).hasMessageContainingAll("ottla.compression.check", "sample or all");
     }
 
@@ -119,6 +138,13 @@ class CompressionCheckTest {
         ErrorCode error = send("plain", damaged());
         assertThat(error).isIn(ErrorCode.NONE, ErrorCode.INVALID_RECORD);
         return error == ErrorCode.INVALID_RECORD;
+    }
+
+    /** Sends the batch on a new connection, at a point where the sample would leave it out. */
+    private ErrorCode sendLate(ByteBuffer batch) {
+        broker.reconnect();
+        sendSound(FIRST_REQUESTS + 8);
+        return send("plain", batch);
     }
 
     private void sendSound(int count) {
@@ -141,7 +167,20 @@ class CompressionCheckTest {
 
     /** Bytes 12 to 19 of the compressed record are 0xFF, and the batch's CRC is right. */
     private ByteBuffer damaged() {
-        ByteBuffer batch = sound().putLong(RecordBatch.HEADER_SIZE + 12, -1);
+        return withRightCrc(sound().putLong(RecordBatch.HEADER_SIZE + 12, -1));
+    }
+
+    /** The header states the offsets 0 and 1, and the records have {@code offsets}. */
+    private ByteBuffer statingTwoRecords(Compression compression, long... offsets) {
+        BatchBuilder builder = new BatchBuilder().compression(compression);
+        for (long offset : offsets) {
+            builder.append(
+                    new BatchRecord(offset, broker.nowMs(), null, ByteBuffer.wrap(Records.bytes(VALUE)), List.of()));
+        }
+        return withRightCrc(builder.build().putInt(LAST_OFFSET_DELTA_AT, 1).putInt(RECORD_COUNT_AT, 2));
+    }
+
+    private static ByteBuffer withRightCrc(ByteBuffer batch) {
         CRC32C crc = new CRC32C();
         crc.update(batch.duplicate().position(CRC_AT + Integer.BYTES));
         return batch.putInt(CRC_AT, (int) crc.getValue());

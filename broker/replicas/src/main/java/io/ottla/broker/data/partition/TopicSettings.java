@@ -151,7 +151,7 @@ public record TopicSettings(
                         BatchRules.DEFAULT_UNPACKED_BYTES_MAX,
                         REPACKED_BYTES_MAX,
                         values.intValue("max.decompressed.message.bytes"),
-                        BatchRules.Unpack.IF_NEEDED));
+                        BatchRules.Unpack.ALWAYS));
     }
 
     private static boolean stampsAppendTime(ConfigValues values) {

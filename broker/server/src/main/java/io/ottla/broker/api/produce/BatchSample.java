@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the requests of one connection whose compressed batches are unpacked and checked.
+ * Chooses the requests of one connection whose compressed batches are unpacked and checked, with {@code
+ * ottla.compression.check=sample}. With either setting, it logs the connection's first bad batch.
  *
  * <p>Unpacking costs several times as much as all other work on a batch. Damage on the way shows in the CRC, so
  * unpacking finds only the faults of the producer itself, and a faulty producer usually repeats its fault. So the first
@@ -27,6 +28,7 @@ final class BatchSample {
     private long requests;
 
     private boolean hasSeenFault;
+    private boolean hasLoggedRefusal;
 
     static BatchSample of(ConnectionInfo connection) {
         return connection.attachments().get(BatchSample.class, BatchSample::new);
@@ -56,12 +58,13 @@ final class BatchSample {
 
     private void countRefusal(IncomingBatch batch, Admission.Refused refused, ConnectionInfo connection) {
         // Sound producers send batches that are too large, and then split them. An undecided batch may be sound too.
-        if (!hasSeenFault
+        if (!hasLoggedRefusal
                 && refused.error() != ErrorCode.MESSAGE_TOO_LARGE
                 && refused.error() != ErrorCode.NOT_ENOUGH_REPLICAS) {
             hasSeenFault = true;
+            hasLoggedRefusal = true;
             LOG.warn(
-                    "refused a batch for {} from {}: {}. All further batches of this connection are checked in full",
+                    "refused a batch for {} from {}: {}. Further bad batches of this connection are not logged",
                     batch.partition(),
                     connection,
                     refused.reason());

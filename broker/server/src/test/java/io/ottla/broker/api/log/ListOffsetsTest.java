@@ -7,6 +7,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -107,16 +108,21 @@ class ListOffsetsTest {
         assertFound(list(3_001), -1, -1, -1);
     }
 
-    /** A client can write any maximum timestamp into the header of a compressed batch. */
+    /** Outside the sample, a client can write any maximum timestamp into the header of a compressed batch. */
     @Test
     void batchesWithAWrongMaxTimestampAreSkipped() {
+        Requests sampled = new Requests(broker, CompressionCheck.SAMPLE);
+        broker.createTopic("other", 1);
+        for (int i = 0; i < 40; i++) {
+            sampled.append("other", 0, Records.records(Records.builder(0, "a").compression(Compression.ZSTD)));
+        }
         for (int i = 0; i < 10; i++) {
             ByteBuffer batch = new BatchBuilder()
                     .compression(Compression.ZSTD)
                     .append(1_000, null, new byte[1 << 20])
                     .build();
             RecordBatch.at(batch, 0).stampMaxTimestamp(TimestampType.CREATE_TIME, 5_000);
-            requests.append("topic", 0, new BufferRecords(batch));
+            sampled.append("topic", 0, new BufferRecords(batch));
         }
         requests.append("topic", 0, Records.batch(4_000, "e"));
         assertFound(list(3_001), 14, 4_000, 1);

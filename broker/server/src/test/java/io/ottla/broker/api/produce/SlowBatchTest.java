@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -21,7 +22,7 @@ class SlowBatchTest {
     private static final int MEBIBYTE = 1 << 20;
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
-    private final Requests requests = new Requests(broker);
+    private Requests requests = new Requests(broker);
 
     @BeforeEach
     void createTopics() {
@@ -52,6 +53,7 @@ class SlowBatchTest {
     @ParameterizedTest
     @CsvSource({"plain, false", "compacted, true", "repacked, true"})
     void aSmallBatchWithMuchContentTakesLongWhereItIsUnpacked(String topic, boolean takesLong) {
+        requests = new Requests(broker, CompressionCheck.SAMPLE);
         for (int i = 0; i < BatchSample.FIRST_REQUESTS; i++) {
             takesLong("plain", Compression.ZSTD, new byte[1]);
         }
@@ -68,7 +70,16 @@ class SlowBatchTest {
     }
 
     @Test
+    void byDefaultEachBatchWithMuchContentTakesLong() {
+        for (int i = 0; i < BatchSample.FIRST_REQUESTS; i++) {
+            takesLong("plain", Compression.ZSTD, new byte[1]);
+        }
+        assertThat(takesLong("plain", Compression.ZSTD, new byte[MEBIBYTE])).isTrue();
+    }
+
+    @Test
     void aSampledBatchWithMuchContentTakesLong() {
+        requests = new Requests(broker, CompressionCheck.SAMPLE);
         assertThat(takesLong("plain", Compression.ZSTD, new byte[MEBIBYTE])).isTrue();
     }
 

@@ -104,7 +104,7 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
                 broker.service.views(),
                 guards,
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited()),
-                CompressionCheck.SAMPLE,
+                CompressionCheck.ALL,
                 Requests.NO_SCHEMAS);
         if (clusterVersion > 0) {
             broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) clusterVersion));
