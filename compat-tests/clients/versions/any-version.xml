@@ -11,10 +11,11 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Each module sets its own. Without a value here, Maven warns that it cannot read this POM. -->
+    <client.version>unknown</client.version>
   </properties>
 
   <dependencies>
-    <!-- Each module sets client.version. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
