@@ -4,7 +4,7 @@ import static io.ottla.bench.compare.Case.When.ALL;
 import static io.ottla.bench.compare.Case.When.BY_NAME;
 import static io.ottla.bench.compare.Case.When.QUICK_TOO;
 import static io.ottla.bench.compare.Loads.atRate;
-import static io.ottla.bench.compare.Loads.checkingAll;
+import static io.ottla.bench.compare.Loads.checkingSample;
 import static io.ottla.bench.compare.Loads.load;
 import static io.ottla.bench.compare.Loads.onCluster;
 
@@ -127,15 +127,15 @@ final class CaseTable {
             of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), cpuMb(1 / 8.0, APPEND), MB),
             of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), cpuMb(1 / 8.0, APPEND), MB),
             of(
-                    "lz4, all batches checked",
+                    "lz4, only a sample checked",
                     ALL,
-                    checkingAll(BATCHES + " --compression=lz4"),
+                    checkingSample(BATCHES + " --compression=lz4"),
                     CPU_MB.needing(APPEND),
                     MB),
             of(
-                    "zstd, all batches checked",
+                    "zstd, only a sample checked",
                     ALL,
-                    checkingAll(BATCHES + " --compression=zstd"),
+                    checkingSample(BATCHES + " --compression=zstd"),
                     CPU_MB.needing(APPEND),
                     MB),
             of("none, acks=1", ALL, load(BATCHES_1), cpuMb(1 / 5.0, APPEND), MB),
@@ -343,7 +343,7 @@ final class CaseTable {
                     "One node",
                     "ProducerPerformance",
                     "lz4, acks=all",
-                    "lz4, all batches",
+                    "lz4, only a sample",
                     "one record, 64",
                     "hot, 1 MiB"));
 

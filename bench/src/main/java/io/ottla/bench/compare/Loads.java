@@ -9,18 +9,18 @@ import java.util.Map;
 
 /** Benchmark steps that put load on a broker or a cluster, and measure speed, CPU time and memory. */
 final class Loads {
-    private static final Turn.Setup CHECKING_ALL = turn -> {
-        Target target = turn.fresh(Map.of("ottla.compression.check", "all"));
+    private static final Turn.Setup CHECKING_SAMPLE = turn -> {
+        Target target = turn.fresh(Map.of("ottla.compression.check", "sample"));
         Brokers.start(target);
         return target;
     };
 
     private Loads() {}
 
-    /** Measures the highest load of a broker that unpacks every compressed batch. Kafka needs no setting for that. */
-    static Step checkingAll(String options) {
-        return turn ->
-                values(turn.load(turn.kind() == TargetKind.OTTLA ? turn.broker(CHECKING_ALL) : turn.broker(), options));
+    /** Measures the highest load of a broker that unpacks only a sample of the batches. Kafka has no such setting. */
+    static Step checkingSample(String options) {
+        return turn -> values(
+                turn.load(turn.kind() == TargetKind.OTTLA ? turn.broker(CHECKING_SAMPLE) : turn.broker(), options));
     }
 
     /** Measures the highest load that the broker takes. */
