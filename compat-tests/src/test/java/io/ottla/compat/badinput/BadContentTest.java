@@ -122,7 +122,7 @@ class BadContentTest extends OnBothTargets {
 
     /** Lets the producer write the first record. The later batches have its id and epoch. */
     private void takeIdentityOf(Producer<String, String> producer) {
-        producer.send(new ProducerRecord<>(partition.topic(), "first"));
+        var unused = producer.send(new ProducerRecord<>(partition.topic(), "first"));
         producer.flush();
         acknowledged.add("first");
         try (Admin admin = Clients.admin(target)) {
@@ -156,11 +156,12 @@ class BadContentTest extends OnBothTargets {
     }
 
     private Errors send(RawConnection connection, ByteBuffer batch) throws IOException {
-        ProduceRequestData request = Requests.produceBody(partition.topic(), -1, withIdentity(batch))
-                .setTransactionalId(transactionalId);
+        ProduceRequestData request =
+                Requests.produceBody(partition.topic(), -1, withIdentity(batch)).setTransactionalId(transactionalId);
         connection.sendFrame(Requests.frame(ApiKeys.PRODUCE, version, request));
-        Errors answer = Errors.forCode(Requests.produced(connection.receiveFrame().orElseThrow(), version)
-                .errorCode());
+        Errors answer =
+                Errors.forCode(Requests.produced(connection.receiveFrame().orElseThrow(), version)
+                        .errorCode());
         if (answer == Errors.NONE) {
             IntStream.range(0, batch.getInt(Batches.COUNT))
                     .mapToObj(PackedRecords::value)

@@ -80,7 +80,9 @@ record PackedRecords(CompressionType codec, int count) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Arrays.copyOf(sink.buffer().array(), sink.position());
+        byte[] packed = new byte[sink.position()];
+        sink.buffer().get(0, packed);
+        return packed;
     }
 
     private ByteBuffer batch(byte[] packed) {

@@ -79,7 +79,8 @@ class HostileRecordsTest {
                 .compression(compression, compression.defaultLevel())
                 .append(1, null, new byte[MEBIBYTE])
                 .build();
-        BatchRules rules = BatchRules.DEFAULTS.unpacking(BatchRules.Unpack.IF_NEEDED).unpackingAtMost(MEBIBYTE / 2);
+        BatchRules rules =
+                BatchRules.DEFAULTS.unpacking(BatchRules.Unpack.IF_NEEDED).unpackingAtMost(MEBIBYTE / 2);
         // The largest timestamp is now below the first one. This makes the broker unpack the batch.
         batch.putLong(RecordBatch.MAX_TIMESTAMP, 0);
         RecordBatch.at(batch, 0).stampCrc();
