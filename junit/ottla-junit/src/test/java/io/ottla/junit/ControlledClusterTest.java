@@ -1,7 +1,7 @@
 package io.ottla.junit;
 
 import static io.ottla.junit.Traffic.send;
-import static io.ottla.junit.Traffic.values;
+import static io.ottla.junit.Traffic.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +42,7 @@ class ControlledClusterTest {
 
         kafka.broker(2).restore();
         kafka.topic("a").moveLeader(0, 2);
-        assertThat(values(kafka, "a")).containsExactly("before", "after");
+        assertThat(valuesOf(kafka, "a")).containsExactly("before", "after");
     }
 
     /** One of the three is also the active controller. */
@@ -57,7 +57,7 @@ class ControlledClusterTest {
             assertThat(kafka.topic("a").leader(0)).isNotEqualTo(id);
             kafka.broker(id).restore();
         }
-        assertThat(values(kafka, "a")).containsExactly("without 1", "without 2", "without 3");
+        assertThat(valuesOf(kafka, "a")).containsExactly("without 1", "without 2", "without 3");
     }
 
     @Test
@@ -70,7 +70,7 @@ class ControlledClusterTest {
         }
         kafka.reset();
         send(producer, "a", "k", "after");
-        assertThat(values(kafka, "a")).containsExactly("after");
+        assertThat(valuesOf(kafka, "a")).containsExactly("after");
     }
 
     @Test
@@ -89,8 +89,8 @@ class ControlledClusterTest {
         for (int id = 1; id <= 3; id++) {
             kafka.topic("a").moveLeader(0, id);
             kafka.topic("table").moveLeader(0, id);
-            assertThat(values(kafka, "a")).isEmpty();
-            assertThat(values(kafka, "table")).containsExactly("new");
+            assertThat(valuesOf(kafka, "a")).isEmpty();
+            assertThat(valuesOf(kafka, "table")).containsExactly("new");
         }
         assertThat(ofConsumers.hits()).isZero();
         ofConsumers.remove();
@@ -105,6 +105,6 @@ class ControlledClusterTest {
         send(producer, "pair", "k", "moved");
         kafka.topic("pair").moveLeader(0, 3);
         assertThat(kafka.topic("pair").leader(0)).isEqualTo(3);
-        assertThat(values(kafka, "pair")).containsExactly("moved");
+        assertThat(valuesOf(kafka, "pair")).containsExactly("moved");
     }
 }

@@ -2,7 +2,7 @@ package io.ottla.junit;
 
 import static io.ottla.junit.Traffic.next;
 import static io.ottla.junit.Traffic.send;
-import static io.ottla.junit.Traffic.values;
+import static io.ottla.junit.Traffic.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,8 +49,8 @@ class ControlledFaultsTest {
         send(plain, "b", "k", "twice");
         send(idempotent, "a", "k", "once");
 
-        assertThat(values(kafka, "a")).containsExactly("once");
-        assertThat(values(kafka, "b")).containsExactly("twice", "twice");
+        assertThat(valuesOf(kafka, "a")).containsExactly("once");
+        assertThat(valuesOf(kafka, "b")).containsExactly("twice", "twice");
     }
 
     @Test
@@ -63,8 +63,8 @@ class ControlledFaultsTest {
 
         assertThatThrownBy(refused::get).hasCauseInstanceOf(TopicAuthorizationException.class);
         assertThat(spared).succeedsWithin(Duration.ZERO);
-        assertThat(values(kafka, "a")).isEmpty();
-        assertThat(values(kafka, "b")).containsExactly("spared");
+        assertThat(valuesOf(kafka, "a")).isEmpty();
+        assertThat(valuesOf(kafka, "b")).containsExactly("spared");
     }
 
     @Test
@@ -77,7 +77,7 @@ class ControlledFaultsTest {
 
         send(chosen, "a", "k", "retried");
         assertThat(fault.hits()).isEqualTo(2);
-        assertThat(values(kafka, "a")).containsExactly("first", "retried");
+        assertThat(valuesOf(kafka, "a")).containsExactly("first", "retried");
     }
 
     @Test
@@ -88,7 +88,7 @@ class ControlledFaultsTest {
         Fault delay = kafka.on(ApiKey.PRODUCE).delay(Duration.ofDays(1));
         Future<?> sent = producer.send(new ProducerRecord<>("a", "late"));
         delay.awaitHit();
-        assertThat(values(kafka, "a")).containsExactly("late");
+        assertThat(valuesOf(kafka, "a")).containsExactly("late");
         assertThat(sent).isNotDone();
         delay.remove();
         sent.get();

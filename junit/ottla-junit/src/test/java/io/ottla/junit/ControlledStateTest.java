@@ -2,7 +2,7 @@ package io.ottla.junit;
 
 import static io.ottla.junit.Traffic.next;
 import static io.ottla.junit.Traffic.send;
-import static io.ottla.junit.Traffic.values;
+import static io.ottla.junit.Traffic.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,15 +57,15 @@ class ControlledStateTest {
 
         kafka.topic("table").compact();
         kafka.topic("table").compact();
-        assertThat(values(kafka, "table")).containsExactly("new", null);
+        assertThat(valuesOf(kafka, "table")).containsExactly("new", null);
         kafka.topic("table").expire();
-        assertThat(values(kafka, "table")).containsExactly("new");
+        assertThat(valuesOf(kafka, "table")).containsExactly("new");
 
         kafka.reset();
         send(producer, "table", "next", "old");
         send(producer, "table", "next", "test");
         kafka.topic("table").compact();
-        assertThat(values(kafka, "table")).containsExactly("test");
+        assertThat(valuesOf(kafka, "table")).containsExactly("test");
         assertThatThrownBy(kafka.topic("a")::compact).hasMessageContaining("cleanup.policy");
     }
 
@@ -92,13 +92,13 @@ class ControlledStateTest {
         producer.beginTransaction();
         long offset = send(producer, "a", "k", "committed").offset();
         producer.commitTransaction();
-        assertThat(values(kafka, "a")).containsExactly("committed");
+        assertThat(valuesOf(kafka, "a")).containsExactly("committed");
 
         producer.beginTransaction();
         send(producer, "a", "k", "expired");
         kafka.expireTransaction("t");
         assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
-        assertThat(values(kafka, "a")).containsExactly("committed");
+        assertThat(valuesOf(kafka, "a")).containsExactly("committed");
 
         consumer.commitSync(Map.of(A, new OffsetAndMetadata(offset + 1)));
         kafka.group("g").awaitCaughtUp();
@@ -176,7 +176,7 @@ class ControlledStateTest {
 
         assertThat(consumer.committed(Set.of(A)).get(A)).isNull();
         assertThat(send(producer, "a", "k", "after").offset()).isGreaterThan(before);
-        assertThat(values(kafka, "a")).containsExactly("after");
+        assertThat(valuesOf(kafka, "a")).containsExactly("after");
         assertThat(next(consumer)).containsExactly("after");
     }
 
@@ -188,10 +188,10 @@ class ControlledStateTest {
         assertThatThrownBy(
                         admin.listTopics(new ListTopicsOptions().timeoutMs(200)).names()::get)
                 .hasCauseInstanceOf(TimeoutException.class);
-        assertThat(values(kafka, "a")).containsExactly("before");
+        assertThat(valuesOf(kafka, "a")).containsExactly("before");
 
         kafka.broker(1).restore();
         sent.get();
-        assertThat(values(kafka, "a")).containsExactly("before", "during");
+        assertThat(valuesOf(kafka, "a")).containsExactly("before", "during");
     }
 }

@@ -34,7 +34,7 @@ final class Traffic {
         return values;
     }
 
-    static List<String> values(OttlaControl kafka, String topic) {
+    static List<String> valuesOf(OttlaControl kafka, String topic) {
         return kafka.topic(topic).records().stream()
                 .map(StoredRecord::valueText)
                 .toList();

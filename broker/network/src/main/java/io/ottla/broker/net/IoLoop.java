@@ -163,6 +163,7 @@ final class IoLoop {
     }
 
     /** A timer that is due at once runs after a look at the sockets. A plain task would keep the loop from them. */
+    @SuppressWarnings("ThreadPriorityCheck") // The yield only saves time. No result depends on the scheduler.
     private void pollAgain() {
         LoopTimers.after(eventLoop, 0, TimeUnit.NANOSECONDS, () -> {
             if (busyPoll.goesOn(System.nanoTime())) {

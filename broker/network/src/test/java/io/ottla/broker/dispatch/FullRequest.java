@@ -38,7 +38,8 @@ public final class FullRequest {
     private final Set<Class<?>> filled;
 
     private FullRequest(ApiKey key, int version, Set<Class<?>> filled) throws ReflectiveOperationException {
-        this.request = (ApiMessage) Class.forName("io.ottla.wire.message." + key.apiName() + "Request")
+        this.request = Class.forName("io.ottla.wire.message." + key.apiName() + "Request")
+                .asSubclass(ApiMessage.class)
                 .getConstructor()
                 .newInstance();
         this.version = version;

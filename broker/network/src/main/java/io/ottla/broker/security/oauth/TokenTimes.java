@@ -41,6 +41,6 @@ public record TokenTimes(
     /** @param failures the number of failures since the last token, at least 1 */
     long afterFailureMs(int failures) {
         int doublings = Math.min(failures - 1, DOUBLINGS_MAX);
-        return (long) Math.min((double) firstPauseMs * (1 << doublings), longestPauseMs);
+        return (long) Math.min((double) firstPauseMs * (1 << doublings), (double) longestPauseMs);
     }
 }
