@@ -15,6 +15,8 @@
 
   <properties>
     <style.phase>none</style.phase>
+    <!-- Patterns, with commas between them. .ci/run names the files that differ from the last release. -->
+    <style.files>**/src/**/*.java,bin/*.java,.ci/steps/*.java</style.files>
   </properties>
 
   <profiles>
@@ -30,6 +32,14 @@
       <properties>
         <style.phase>verify</style.phase>
       </properties>
+      <dependencies>
+        <!-- .ci/steps/lint_java.py takes its class path from here. -->
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 
@@ -42,8 +52,7 @@
         <configuration>
           <java>
             <includes>
-              <include>**/src/**/*.java</include>
-              <include>bin/*.java</include>
+              <include>${style.files}</include>
             </includes>
             <excludes>
               <exclude>**/target/**</exclude>
@@ -71,7 +80,7 @@
           <sourceDirectories>
             <sourceDirectory>${project.basedir}</sourceDirectory>
           </sourceDirectories>
-          <includes>**/src/**/*.java</includes>
+          <includes>${style.files}</includes>
           <excludes>**/target/**,**/node_modules/**</excludes>
           <violationSeverity>warning</violationSeverity>
           <consoleOutput>true</consoleOutput>

@@ -1,4 +1,4 @@
-"""The commands that the steps of .ci/long and .ci/deep are made of."""
+"""The commands that the steps are made of."""
 
 import sys
 
@@ -7,12 +7,30 @@ from step import ALONE, BACKGROUND, Step
 
 # The first build has emptied the folders of libraries. Doing so again would delete the class archives.
 KEEP_BUILD = ["sh", "-c", 'exec env "MAVEN_OPTS=${MAVEN_OPTS:-} -Dmaven.clean.skip=true" "$@"', "sh"]
-MAVEN = "mvn --batch-mode --no-transfer-progress"
+QUIET = ["--batch-mode", "--no-transfer-progress"]
 JUNIT = [sys.executable, "-B", ".ci/steps/junit.py"]
+LINT_JAVA = [sys.executable, "-B", ".ci/steps/lint_java.py"]
 
-BUILD = Step("build", lambda _: ["sh", "-c", f""".ci/install-all \
-&& JAVA_HOME=$(.ci/newest-jdk) {MAVEN} package dependency:build-classpath -Dmdep.outputFile={CLASS_PATH} -Plong,matrix -DskipTests \
-&& touch broker/target/ottla/built bench/target/built && bin/ottla prepare"""])
+# The options of JUnit tests in real time.
+OPTIONS = [
+    "-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla",
+    # A test that fails leaves the logs and the data of its brokers in the temporary folder.
+    "-Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS",
+]
+
+
+def building(name: str, goal: str, *options: str, before: str = "true") -> Step:
+    """Returns a step that calls Maven, and leaves a build for all other steps. A warning of the compiler fails it.
+
+    Without the files "built", bin/ottla and bench/run would build again.
+    """
+    maven = f'JAVA_HOME=$(.ci/newest-jdk) mvn {goal} dependency:build-classpath -Dmdep.outputFile={CLASS_PATH} "$@"'
+    script = f"{before} && {maven} && touch broker/target/ottla/built bench/target/built && bin/ottla prepare"
+    return Step(name, lambda _: ["sh", "-c", script, "sh", *QUIET, "-Dmaven.compiler.failOnWarning=true", *options])
+
+
+BUILD = building("build", "package", "-DskipTests", "-Plong,matrix", before=".ci/install-all")
+SHORT_BUILD = building("short-build", "package", "-DskipTests", before=".ci/install-all")
 
 
 def script(name: str, *command: str, places: int = ALONE) -> Step:

@@ -5,15 +5,17 @@ Each step but the soak is planned for 15 minutes on two cores.
 
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
 
-from commands import BUILD, KEEP_BUILD, MAVEN, in_virtual_time, script, soak
+from cli import Command, main
+from commands import BUILD, KEEP_BUILD, QUIET, in_virtual_time, script, soak
 from junit import CHECKOUT
+from parts import ALL_PARTS
 from plan import FORMER_RELEASE
-from runner import main
 from step import Step
 from suite import Suite
 
-VERIFY = [*KEEP_BUILD, *MAVEN.split(), "verify", "-Plong"]
+VERIFY = [*KEEP_BUILD, "mvn", *QUIET, "verify", "-Plong"]
 
 MANY_FAULTS = [
     "-Dcompat.targets=ottla,reference", "-Dcluster.kills=20", "-Dcluster.cuts=10", "-Dquorum.kills=20", "-Dquorum.cuts=10",
@@ -116,7 +118,7 @@ def sweeps() -> Iterator[Step]:
 
 
 def steps() -> list[Step]:
-    return [
+    listed = [
         *tests(),
         *(script(f"matrix/{part}", "compat-tests/run", "--part", part) for part in ("clients", "tools", "applications")),
         script("packages/chart", "compat-tests/chart/run"),
@@ -124,7 +126,8 @@ def steps() -> list[Step]:
         *sweeps(),
         soak(120),
     ]
+    return [replace(step, reads=ALL_PARTS) for step in listed]
 
 
 if __name__ == "__main__":
-    sys.exit(main(CHECKOUT, BUILD, steps(), ".ci/deep", subfolder="deep"))
+    sys.exit(main(CHECKOUT, Command(".ci/deep", __doc__, BUILD, steps(), saved=".ci/saved/deep-results.jsonl", subfolder="deep")))

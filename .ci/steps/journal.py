@@ -30,11 +30,14 @@ class Attempt:
     seed: int
     result: str = INTERRUPTED
     seconds: int = 0
+    cpu_seconds: int = 0
     note: str = ""
     product: str = ""
-    """The digest of the product's files."""
+    """The digests of the parts that the step reads."""
     tests: str = ""
     """The digest of the step's command and own files."""
+    subject: str = ""
+    """The digest of the step's subject, if it has one."""
 
     def has_failed(self) -> bool:
         return self.result in (FAILED, TIMED_OUT)
@@ -80,10 +83,14 @@ class Journal:
     def save(self, attempts: Iterable[Attempt]) -> None:
         """Replaces the saved attempts."""
         self.saved_attempts = list(attempts)
+        self.saved.parent.mkdir(exist_ok=True)
         self.saved.write_text("".join(attempt.line() for attempt in self.saved_attempts))
 
     def log_of(self, attempt: Attempt) -> Path:
         return self.folder / attempt.step / f"{attempt.begun}.log"
+
+    def class_times_of(self, attempt: Attempt) -> Path:
+        return self.log_of(attempt).with_suffix(".times")
 
     def lock_of(self, step: str) -> Path:
         return self.folder / step / "lock"

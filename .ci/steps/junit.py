@@ -20,6 +20,10 @@ CLASS_PATH = "target/test-classpath"
 OPTIONS = ["-ea", "-Xmx2g", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", f"-Dottla.root={CHECKOUT}"]
 
 
+def newest_jdk() -> str:
+    return subprocess.check_output([CHECKOUT / ".ci/newest-jdk"], text=True)
+
+
 def libraries(module: str) -> list[str]:
     return (CHECKOUT / module / CLASS_PATH).read_text().strip().split(":")
 
@@ -56,8 +60,7 @@ def passes(java: list[str], module: str, choices: list[str]) -> bool:
 
 
 def main(arguments: list[str]) -> int:
-    home = subprocess.check_output([CHECKOUT / ".ci/newest-jdk"], text=True)
-    java = [f"{home}/bin/java", *OPTIONS]
+    java = [f"{newest_jdk()}/bin/java", *OPTIONS]
     modules: dict[str, list[str]] = {}
     for argument in arguments:
         if argument.startswith("-"):

@@ -1,63 +1,30 @@
-"""The steps of .ci/long, which must end within 140 minutes on two slow cores.
-
-They have the tests that docs/guarantees.md names, those with the tag "long", and all seeds of the seeded ones. The
-other tests are left to .ci/run, and the largest forms to .ci/deep.
+"""Runs the steps before a release that have yet to pass: the tag "long", all seeds, the tests of the full tier for which
+.ci/run has no room, other clients, the packages and the soak. A result counts as long as the step's own tests are
+unchanged, and the parts of the product that it reads.
 """
 
 import sys
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
+from pathlib import Path
 
-from commands import BUILD, JUNIT, in_virtual_time, script, soak
+from cli import Command, main
+from commands import BUILD, JUNIT, LINT_JAVA, OPTIONS, QUIET, in_virtual_time, script, soak
 from junit import CHECKOUT
 from own_files import OwnFiles
-from runner import main
+from parts import ALL_PARTS, CHART, CONSOLE_PAGES, CORE, DEMO, IMAGE, JUNIT_MODULES, MONITORING, PACKAGES, Part
+from placement import DEMO_TESTS, JUNIT_TESTS, in_long
 from sources import Sources
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
-FORMER_RELEASE = "8dbaf6a68"
+FORMER_RELEASE = "cdbc2c886"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
-# compat-tests/run has the tests of these modules.
-MATRIX_MODULES = ("compat-tests/clients", "compat-tests/image", "compat-tests/applications", "junit/examples")
-
-OPTIONS = [
-    "-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla",
-    "-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100",
-    # A test that fails leaves the logs and the data of its brokers in the temporary folder.
-    "-Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS",
-]
+SIZES = ["-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100"]
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 CHEAP_SECOND_COMPILER = ["-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500", "-XX:LoopOptsCount=5", "-XX:-DoEscapeAnalysis"]
-
-# Tests without the tag "long" that do more here than in .ci/run, by their tier or by a fresh seed.
-LARGER_HERE = ["MixedTest", "ReleaseUpgradeTest"]
-
-# The cases that deep sweeps and the long soak have found. The shorter runs here would seldom meet them again.
-RARE_CASES = [
-    "AbsenceTest", "DamagedProducerHeaderTest", "ElectByLogsTest", "FormerLogTest", "InSyncReplicasTest",
-    "InterruptedSnapshotTest", "LateLeadTest", "LostReportTest", "RegexSubscriptionsTest", "RemovedLogTest",
-    "ReturningReplicaTest", "SlowRollTest", "SegmentListTest", "StreamsMembershipTest", "UnfinishedCopyTest",
-]
-
-# Long tests that only .ci/deep runs, each with the test that it comes closest to.
-DEEP_ONLY = {
-    "ExactlyOnceKillTest#eachOfAHundredThousandRecordsArrivesOnce": "eachRecordArrivesOnce",
-    "FuzzTest": "its first seeds in .ci/run",
-    "LeaderPauseTest": "KilledBrokersTest",
-    "MoveTest#aClusterWithTlsScramAndAclsMovesAndGoesBack": "SecurityHandoverTest",
-    "MoveTest#aPlainClusterMovesAndGoesBack": "allNodesMoveAndOneGoesBack",
-    "RollingRestartTest#kafkaRefusesNoWrite": "ottlaRefusesNoWrite",
-    "RollingUpgradeTest#kafkaTakesOverAllNodesAndGivesOneBack": "MoveTest",
-    "ShareToolsKillTest": "QueueFailoverTest",
-    "SoakTest#aShortSoakHasNoAnomaly": "the soak",
-    "StageKillTest#allPartitionsAgreeOnTheOutcomeInManyRounds": "allPartitionsAgreeOnTheOutcome",
-    "StaticQuorumTest#votersOfOttlaAndKafkaBecomeDynamic": "aLostFolderIsReplacedAndTheVotersBecomeDynamic",
-    "StreamsGroupKillsTest#resultsAreRightOnOneNode": "resultsAreRightOnThreeNodes",
-    "WordCountTest#eachOfAHundredThousandWordsIsCountedOnce": "eachWordIsCountedOnce",
-}
 
 
 @dataclass(frozen=True)
@@ -70,6 +37,7 @@ class Group:
     portions: int = 1
     options: tuple[str, ...] = ()
     before: tuple[str, ...] = ()
+    reads: tuple[Part, ...] = (CORE,)
 
 
 # A class belongs to the first group that matches it. Slow groups come early, so that none ends long after the others.
@@ -95,9 +63,10 @@ GROUPS = [
     Group("tools", "compat.tools.*"),
     Group("bucket", "compat.tier.* ottla.s3.*"),
     Group("backups", "compat.backup.*"),
-    Group("distribution", "compat.distribution.* compat.demo.*"),
+    Group("distribution", "compat.distribution.* compat.demo.*", reads=(CORE, DEMO, IMAGE, PACKAGES)),
     Group("clients", "ottla.compat.*"),
     Group("simulated-nodes", "node.simulation.*", places=BACKGROUND),
+    Group("console", "observe.console.* node.Console", reads=(CORE, CONSOLE_PAGES)),
     Group("broker", "ottla.broker.*"),
     Group("others", "*"),
 ]
@@ -111,6 +80,7 @@ UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
 
 KAFKA = "compat-tests/reference/*"
 MATRIX = f"{KAFKA} compat-tests/allowed/* */matrix/MatrixMain.java"
+USERS_PROJECTS = "junit/projects/oldest-versions/* junit/projects/spring-boot-3/* junit/projects/src/*"
 CONTAINERS = "compat-tests/image/*/containers.conf"
 
 # The files of steps that neither their commands nor their classes name. Both sides are patterns.
@@ -118,7 +88,9 @@ FURTHER_FILES = {
     "tests/*": KAFKA,
     "kafka/*": KAFKA,
     "tests/accidents/*": "bench/pom.xml",
+    "parts/demo": KAFKA,
     "soak": "bench/run",
+    "lint-all-java": "*.java *pom*.xml .mvn/checkstyle.xml",
     "laptops/wine": ".ci/wine-java .ci/steps/junit.py",
     "matrix/clients": f"{MATRIX} compat-tests/clients/* compat-tests/image/* */KcatTest.java",
     "matrix/applications": f"{MATRIX} compat-tests/applications/* junit/examples/*",
@@ -134,19 +106,6 @@ FURTHER_FILES = {
 FIRST_SEED = 1
 
 
-def choices(test: JavaClass, named: Iterable[str]) -> list[str]:
-    """Returns the arguments of junit.py for the tests that this class has here."""
-
-    def among(names: Iterable[str]) -> list[str]:
-        return [f"{test.package}.{name}" for name in names if test.is_named(name)]
-
-    if test.simple_name in DEEP_ONLY or test.module.startswith(MATRIX_MODULES):
-        return []
-    tags = ["long"] * test.has_long_tests() + ["seeded"] * test.is_seeded()
-    chosen = [*among(named), *(f"{test.name}@{tag}" for tag in tags), *(f"!{name}" for name in among(DEEP_ONLY))]
-    return [f"{test.module}:{choice}" for choice in chosen]
-
-
 def simulated(name: str, arguments: list[str]) -> Step:
     # In a run of about a minute, the second compiler takes more CPU time than it saves.
     takes_minutes = name.removeprefix("sweeps/") in SEEDS or name == "tests/simulated-nodes"
@@ -155,8 +114,8 @@ def simulated(name: str, arguments: list[str]) -> Step:
 
 
 def in_real_time(name: str, group: Group, arguments: list[str]) -> Step:
-    command = [*group.before, *JUNIT, *OPTIONS, *group.options, *arguments]
-    return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places)
+    command = [*group.before, *JUNIT, *OPTIONS, *SIZES, *group.options, *arguments]
+    return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places, reads=group.reads)
 
 
 def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str) -> Iterator[Step]:
@@ -177,8 +136,7 @@ def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str
 
 
 def tests(suite: Suite) -> Iterator[Step]:
-    named = [*suite.promised(), *LARGER_HERE, *RARE_CASES]
-    left = {test: choices(test, named) for test in suite.tests}
+    left = {test: in_long(test) for test in suite.tests if not test.matches(f"{DEMO_TESTS} {JUNIT_TESTS}")}
     swept = {name: left.pop(test) for name, test in suite.simulations().items()}
     models = [test for test in left if test.is_seeded() and not test.matches("node.simulation.* ottla.compat.*")]
     yield simulated("tests/models", [choice for test in models for choice in left.pop(test)])
@@ -191,7 +149,7 @@ def tests(suite: Suite) -> Iterator[Step]:
 def on_kafka(suite: Suite) -> Iterator[Step]:
     """A run on Kafka shows that a test is right, and that holds until the test or Kafka changes."""
     due = suite.due_on_kafka(FORMER_RELEASE)
-    return grouped("kafka", {test: choices(test, [test.simple_name]) for test in due}, BOTH_BROKERS)
+    return grouped("kafka", {test: in_long(test, whole=True) for test in due}, BOTH_BROKERS)
 
 
 def matrix(suite: Suite, part: str) -> Step:
@@ -208,36 +166,76 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
     for system in ("windows", "macos"):
         yield simulated(f"laptops/{system}-disk", [f"-Dottla.disk={system}", "-Dottla.seeds=10", *chosen(ON_OTHER_DISKS)])
     command = [sys.executable, "-B", ".ci/steps/wine.py", *chosen(UNDER_WINE)]
-    yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1)
+    yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1, reads=(CORE, JUNIT_MODULES))
 
 
-def with_own_files(step: Step, files: OwnFiles) -> Step:
-    patterns = " ".join(further for names, further in FURTHER_FILES.items() if fnmatchcase(step.name, names)).split()
-    command = step.command(FIRST_SEED)
+def of_parts(suite: Suite, short: bool = False) -> list[Step]:
+    """Returns the steps that each test one part. .ci/run has short forms of those that take ten minutes."""
+
+    def of(part: Part, tests: str, step: Step, *more: Part) -> Step:
+        return replace(step, reads=(CORE, part, *more), subject=f"{part.patterns} {tests}")
+
+    def classes(name: str, patterns: str) -> Step:
+        chosen = [choice for test in suite.tests if test.matches(patterns) for choice in in_long(test)]
+        return in_real_time(name, Group(name, patterns), chosen)
+
+    short_forms = [
+        of(IMAGE, "compat-tests/image/*", script("parts/image", "compat-tests/run", "--short", "--target", "ottla"), DEMO),
+        of(PACKAGES, "package/test package/try*", script("parts/packages", "package/test", "--short", places=2), IMAGE),
+    ]
+    return [
+        *(short_forms if short else []),
+        of(JUNIT_MODULES, USERS_PROJECTS, script("parts/users-projects", *users_projects(suite))),
+        of(CONSOLE_PAGES, "compat-tests/console/*", script("parts/console", "compat-tests/console/run", places=2)),
+        of(CHART, "compat-tests/chart/*", script("parts/chart", "compat-tests/chart/run", "--short", places=1), IMAGE),
+        of(MONITORING, "compat-tests/monitoring/*", script("parts/monitoring", "compat-tests/monitoring/run", places=1)),
+        of(DEMO, "*/compat/demo/*", classes("parts/demo", DEMO_TESTS)),
+        of(JUNIT_MODULES, "", classes("parts/junit", JUNIT_TESTS)),
+    ]
+
+
+def users_projects(suite: Suite) -> list[str]:
+    """Returns the command for the two projects that are built like those of users, and so need Maven."""
+    names = sorted(Path(file).stem for file in suite.files("junit/projects/src/*Test.java"))
+    modules = "junit/projects/oldest-versions,junit/projects/spring-boot-3"
+    return ["mvn", *QUIET, "verify", "-pl", modules, "-am", f"-Dtest={','.join(names)}", "-Dsurefire.failIfNoSpecifiedTests=false"]
+
+
+def with_own_files(steps: Iterable[Step]) -> Iterator[Step]:
+    files = OwnFiles(Sources(CHECKOUT))
     of_pages = {"packages/release": files.first_commands, "packages/kinds": files.packed_links}
-    excerpts = of_pages[step.name]() if step.name in of_pages else files.allowed_skips(command)
-    return replace(step, own_files=files.of(command, patterns), excerpts=frozenset(excerpts))
+    for step in steps:
+        further = [patterns for names, patterns in FURTHER_FILES.items() if fnmatchcase(step.name, names)]
+        command = step.command(FIRST_SEED)
+        excerpts = of_pages[step.name]() if step.name in of_pages else files.allowed_skips(command)
+        own_files = files.of(command, " ".join([*further, step.subject]).split())
+        yield replace(step, own_files=own_files, excerpts=frozenset(excerpts))
 
 
 def steps() -> list[Step]:
     suite = Suite(CHECKOUT)
+
+    def reading(step: Step, *parts: Part) -> Step:
+        return replace(step, reads=(CORE, *parts))
+
     listed = [
-        matrix(suite, "clients"),
-        matrix(suite, "applications"),
+        Step("lint-all-java", lambda _: LINT_JAVA, places=1, reads=(CORE, DEMO, JUNIT_MODULES)),
+        reading(matrix(suite, "clients"), IMAGE, DEMO),
+        reading(matrix(suite, "applications"), JUNIT_MODULES),
         soak(15, places=PLACES),
         *tests(suite),
         *on_kafka(suite),
         *on_laptops(suite),
-        Step("packages/release", lambda _: ["package/test-release"], places=2),
-        Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2),
-        script("packages/kinds", "package/test", places=1),
-        script("matrix/console", "compat-tests/console/run", "--workday", places=1),
-        Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2),
+        *of_parts(suite),
+        Step("packages/release", lambda _: ["package/test-release"], places=2, reads=ALL_PARTS),
+        reading(Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2), JUNIT_MODULES),
+        replace(script("packages/kinds", "package/test", places=1), reads=ALL_PARTS),
+        reading(script("matrix/console", "compat-tests/console/run", "--workday", places=1), CONSOLE_PAGES),
+        reading(Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2), JUNIT_MODULES),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
-    files = OwnFiles(Sources(CHECKOUT))
-    return [with_own_files(step, files) for step in sorted(listed, key=lambda step: -step.places)]
+    return list(with_own_files(sorted(listed, key=lambda step: -step.places)))
 
 
 if __name__ == "__main__":
-    sys.exit(main(CHECKOUT, BUILD, steps()))
+    sys.exit(main(CHECKOUT, Command(".ci/long", __doc__, BUILD, steps())))

@@ -1,4 +1,4 @@
-"""The state of a checkout's files, and which of them make the product."""
+"""The state of a checkout's files, and which of them make each part of the product."""
 
 import hashlib
 import os
@@ -7,6 +7,8 @@ import subprocess
 from collections.abc import Iterable
 from fnmatch import fnmatchcase, translate
 from pathlib import Path
+
+from parts import ALL_PARTS, CORE, Part
 
 PAGES = ("*.md", "docs/*", "mkdocs.yml")
 
@@ -17,8 +19,8 @@ TESTS_AND_TOOLS = (
     ".ci/*", ".github/*", ".mvn/checkstyle.xml", "pom-style.xml", ".editorconfig", ".gitignore",
 )
 
-# The results that .ci/long and .ci/deep save. No step depends on them.
-SAVED_RESULTS = ".ci/*-results.jsonl"
+# The files that the option --save writes. No step depends on them.
+SAVED_FILES = ".ci/saved/*"
 
 # The output of a run, the dumps of a JVM, and the files of an editor. They count only if Git tracks them.
 LEFTOVERS = ("/*.out", "/*.log", "*.hprof", ".attach_pid*", ".*.sw?", "*~")
@@ -42,10 +44,10 @@ class Sources:
         self.checkout = checkout
         commit = self.git("rev-parse", "HEAD")[0][:9]
         entries = (entry.partition("\t") for entry in self.git("ls-tree", "-rz", commit))
-        self.states = {file: blob for blob, _, file in entries if not fnmatchcase(file, SAVED_RESULTS)}
+        self.states = {file: blob for blob, _, file in entries if not fnmatchcase(file, SAVED_FILES)}
         changed = self.git("diff", "-z", "--name-only", "--no-renames", commit)
         changed += self.git("ls-files", "-z", "--others", "--exclude-standard", *(f"--exclude={name}" for name in LEFTOVERS))
-        changed = [file for file in changed if not fnmatchcase(file, SAVED_RESULTS)]
+        changed = [file for file in changed if not fnmatchcase(file, SAVED_FILES)]
         # Some steps build the last commit. So a file has another state once its change is committed.
         for file in changed:
             content = hashlib.sha256((checkout / file).read_bytes()).hexdigest() if (checkout / file).is_file() else ""
@@ -54,7 +56,13 @@ class Sources:
         self.code = self.states.keys() - matching(self.states, PAGES)
         self.product = self.code - matching(self.code, TESTS_AND_TOOLS)
         self.uncommitted_product = self.product.intersection(changed)
-        self.product_digest = self.digest(self.product)
+        self.parts = {part: matching(self.product, part.patterns.split()) for part in ALL_PARTS}
+        self.parts[CORE] = self.product.difference(*self.parts.values())
+        self.part_digests = {part: self.digest(files) for part, files in self.parts.items()}
+
+    def product_digest(self, parts: Iterable[Part]) -> str:
+        """Returns a text such as 'core=88872af06f0ca1fa demo=5636f46bab47346e'."""
+        return " ".join(f"{part.name}={self.part_digests[part]}" for part in parts)
 
     def git(self, *arguments: str) -> list[str]:
         return list(filter(None, os.fsdecode(subprocess.check_output(["git", *arguments], cwd=self.checkout)).split("\0")))

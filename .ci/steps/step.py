@@ -8,11 +8,13 @@ import subprocess
 import threading
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from enum import Enum, auto
 from pathlib import Path
 
-from journal import FAILED, INTERRUPTED, PASSED, TIMED_OUT
-from sources import Sources
+from journal import FAILED, INTERRUPTED, PASSED, TIMED_OUT, Attempt
+from parts import CORE, Part
+from sources import Sources, matching
 
 GRACE_S = 20
 POLL_S = 0.02
@@ -32,18 +34,40 @@ LOW_PRIORITY = ["sh", "-c", '{ echo 19 > /proc/self/autogroup; } 2> /dev/null; e
 TESTS_OF_MODULE = re.compile(r"Tests run: (\d+), Failures: \d+, Errors: \d+, Skipped: (\d+)$", re.MULTILINE)
 
 
+class Due(Enum):
+    """When a command runs a step."""
+
+    AFTER_ANY_CHANGE = auto()
+    """Unless the step has passed on the present parts that it reads, and with its present tests."""
+    AFTER_CHANGE_OF_SUBJECT = auto()
+    """Unless the step has passed on its present subject, whatever has changed elsewhere."""
+    ALWAYS = auto()
+
+
+@dataclass(frozen=True)
+class Outcome:
+    result: str
+    cpu_seconds: int = 0
+    note: str = ""
+
+
 @dataclass(frozen=True)
 class Step:
     name: str
     command: Callable[[int], list[str]]
     """Returns the command for a seed."""
     counts_tests: bool = False
-    """Whether the step fails if Maven runs no test, as after a class was renamed."""
+    """Whether the step fails if it runs no test, as after a class was renamed."""
     limit_s: float = 3600
     """Ends a step that hangs. Steps are planned for a quarter of this."""
     places: int = ALONE
     seed: int | None = None
     """The seed of a step that gets no fresh one."""
+    reads: tuple[Part, ...] = (CORE,)
+    """The parts of the product that the result depends on."""
+    subject: str = ""
+    """Patterns for the files of the one part that the step tests, and for those of its tests."""
+    due: Due = Due.AFTER_ANY_CHANGE
     own_files: frozenset[str] | None = None
     """The files outside the product that the result depends on. By default, these are all."""
     excerpts: frozenset[str] = frozenset()
@@ -53,6 +77,17 @@ class Step:
         files = sources.states if self.own_files is None else self.own_files
         return sources.digest(files, *self.command(self.seed or 0), *sorted(self.excerpts))
 
+    def subject_digest(self, sources: Sources) -> str:
+        return sources.digest(matching(sources.code, self.subject.split())) if self.subject else ""
+
+    def outdates(self, attempt: Attempt, sources: Sources) -> str:
+        """Returns why an attempt does not count for these sources, or an empty text if it counts."""
+        if self.due is Due.AFTER_CHANGE_OF_SUBJECT:
+            return "" if attempt.subject == self.subject_digest(sources) else " before its part changed"
+        if attempt.product != sources.product_digest(self.reads):
+            return " on other product code"
+        return "" if attempt.tests == self.digest(sources) else " with other tests"
+
     def fits_beside(self, running: list["Step"]) -> bool:
         places = [step.places for step in (self, *running)]
         return not running or (sum(places) <= PLACES and places.count(BACKGROUND) <= BACKGROUND_STEPS)
@@ -61,38 +96,38 @@ class Step:
         """The steps with places start in their order, and so do those in the background."""
         return waiting.places != ALONE and (self.places == BACKGROUND) != (waiting.places == BACKGROUND)
 
-    def run(self, seed: int, checkout: Path, log: Path, stop: threading.Event) -> tuple[str, str]:
-        """Runs the command to its end, or until the stop. Returns the result and a note."""
+    def run(self, seed: int, checkout: Path, log: Path, class_times: Path, stop: threading.Event) -> Outcome:
+        """Runs the command to its end, or until the stop. Its JUnit tests write their times to class_times."""
         command = self.command(seed)
+        environment = {**os.environ, "TEST_TIMES_FILE": str(class_times)}
         with log.open("w") as output:
             print("$", *command, file=output, flush=True)
             command = [*LOW_PRIORITY, *command] if self.places == BACKGROUND else command
             process = subprocess.Popen(
-                command, cwd=checkout, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
+                command, cwd=checkout, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
+                start_new_session=True)
         try:
-            result = self.await_end(process, log, stop)
+            outcome = self.await_end(process, stop)
         finally:
             end_group(process)
-        if not self.counts_tests or result in (TIMED_OUT, INTERRUPTED):
-            return result, ""
+        if not self.counts_tests or outcome.result in (TIMED_OUT, INTERRUPTED):
+            return outcome
         modules = TESTS_OF_MODULE.findall(log.read_text(errors="replace"))
         tests, skipped = (sum(int(module[column]) for module in modules) for column in (0, 1))
         if tests == skipped:
-            return FAILED, "no test has run"
-        return result, f"tests: {tests}" + (f", skipped: {skipped}" if skipped else "")
+            return replace(outcome, result=FAILED, note="no test has run")
+        return replace(outcome, note=f"tests: {tests}" + (f", skipped: {skipped}" if skipped else ""))
 
-    def await_end(self, process: subprocess.Popen[bytes], log: Path, stop: threading.Event) -> str:
+    def await_end(self, process: subprocess.Popen[bytes], stop: threading.Event) -> Outcome:
         deadline_s = time.monotonic() + self.limit_s
         while not stop.wait(POLL_S):
             has_ended, status, usage = os.wait4(process.pid, os.WNOHANG)
             if has_ended:
                 process.returncode = os.waitstatus_to_exitcode(status)
-                with log.open("a") as output:
-                    print(f"== {usage.ru_utime + usage.ru_stime:.0f} s of CPU time", file=output)
-                return PASSED if process.returncode == 0 else FAILED
+                return Outcome(PASSED if process.returncode == 0 else FAILED, round(usage.ru_utime + usage.ru_stime))
             if time.monotonic() > deadline_s:
-                return TIMED_OUT
-        return INTERRUPTED
+                return Outcome(TIMED_OUT)
+        return Outcome(INTERRUPTED)
 
 
 def end_group(process: subprocess.Popen[bytes]) -> None:

@@ -1,12 +1,15 @@
-"""What the sources say about the tests: their classes, the promises that name them, and their changes."""
+"""What the sources say about the tests: their classes, their tags and guarantees, and their changes."""
 
+import contextlib
 import re
 import subprocess
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
+from functools import cached_property
 from pathlib import Path
 
 TEST_SOURCES = "/src/test/java/"
+TEST_ANNOTATION = re.compile(r"(?m)^ +@(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b")
 
 
 @dataclass(frozen=True)
@@ -14,6 +17,8 @@ class JavaClass:
     module: str
     name: str
     text: str = field(compare=False, repr=False)
+    inherited: str = field(default="", compare=False, repr=False)
+    """The text of the superclasses and interfaces that lie among the tests."""
 
     @property
     def package(self) -> str:
@@ -30,11 +35,21 @@ class JavaClass:
     def is_test(self) -> bool:
         return self.name.endswith("Test") and f"abstract class {self.simple_name}" not in self.text
 
-    def has_long_tests(self) -> bool:
-        return '@Tag("long")' in self.text
+    @cached_property
+    def tags(self) -> set[str]:
+        """The tags that stand anywhere in the class. A test with @Seeded has the tag 'seeded'."""
+        return tags_in(self.text + self.inherited)
+
+    @cached_property
+    def tags_of_tests(self) -> list[set[str]]:
+        """The tags of each test method, with those of the class."""
+        text = self.text + self.inherited
+        of_class = tags_in("".join(re.findall(r"(?m)^@.*\n", text)))
+        # The formatter leaves no empty line between the annotations of a method.
+        return [of_class | tags_in(block) for block in text.split("\n\n") if TEST_ANNOTATION.search(block)]
 
     def is_seeded(self) -> bool:
-        return "@Seeded(" in self.text
+        return "seeded" in self.tags
 
     def guarantee_tests(self) -> list[str]:
         """Returns the class or its methods with @Guarantee, such as 'KillTest' or 'KillTest#method'."""
@@ -54,11 +69,13 @@ class JavaClass:
 class Suite:
     def __init__(self, checkout: Path) -> None:
         self.checkout = checkout
-        self.classes = []
-        for path in sorted(self.git("ls-files", "--cached", "--others", "--exclude-standard", f"*{TEST_SOURCES}*.java")):
+        classes: dict[str, JavaClass] = {}
+        for path in sorted(self.files(f"*{TEST_SOURCES}*.java")):
             if (checkout / path).exists():
                 module, name = path.removesuffix(".java").split(TEST_SOURCES)
-                self.classes.append(JavaClass(module, name.replace("/", "."), (checkout / path).read_text()))
+                classes[path] = JavaClass(module, name.replace("/", "."), (checkout / path).read_text())
+        by_name = {java.name: java for java in classes.values()}
+        self.classes = [replace(java, inherited=inherited_text(java, by_name)) for java in classes.values()]
         self.tests = [one for one in self.classes if one.is_test()]
 
     def git(self, *arguments: str) -> list[str]:
@@ -72,15 +89,23 @@ class Suite:
         found = (test for test in self.tests if test.is_seeded() and test.matches("*Simulation"))
         return {test.simple_name.removesuffix("SimulationTest"): test for test in found}
 
-    def untried_on_kafka(self, release: str, *paths: str) -> set[str]:
-        """Returns the files that differ from a release's. These are all if it had another Kafka, or if the clone lacks it."""
-        new = self.git("ls-files", "--others", "--exclude-standard", "--", *paths)
+    def files(self, *paths: str) -> set[str]:
+        return set(self.git("ls-files", "--cached", "--others", "--exclude-standard", "--", *paths))
+
+    def changed_since(self, release: str, *paths: str) -> set[str]:
+        """Returns the files that differ from a release's. These are all files if the clone lacks the release."""
         try:
-            if not self.git("diff", "--name-only", "-G<kafka[.]version>", release, "--", "pom.xml"):
-                return {*new, *self.git("diff", "--name-only", release, "--", *paths)}
+            changed = self.git("diff", "--name-only", release, "--", *paths)
         except subprocess.CalledProcessError:
-            pass
-        return {*new, *self.git("ls-files", "--", *paths)}
+            return self.files(*paths)
+        return {*changed, *self.git("ls-files", "--others", "--exclude-standard", "--", *paths)}
+
+    def untried_on_kafka(self, release: str, *paths: str) -> set[str]:
+        """Returns the files that differ from a release's. These are all files if the release had another Kafka."""
+        with contextlib.suppress(subprocess.CalledProcessError):
+            if self.git("diff", "--name-only", "-G<kafka[.]version>", release, "--", "pom.xml"):
+                return self.files(*paths)
+        return self.changed_since(release, *paths)
 
     def users_of(self, module: str, paths: set[str]) -> set[JavaClass]:
         """Returns the module's classes in these files, and those that use them, also by way of others."""
@@ -101,6 +126,20 @@ class Suite:
         changed = self.untried_on_kafka(release, "compat-tests/src/test")
         due = self.users_of("compat-tests", selector) & self.users_of("compat-tests", changed)
         return [test for test in self.tests if test in due]
+
+
+def tags_in(java: str) -> set[str]:
+    return {tag or "seeded" for tag in re.findall(r'(?m)^ *@(?:Tag\("(\w+)"\)|Seeded\()', java)}
+
+
+def inherited_text(java: JavaClass, by_name: dict[str, JavaClass]) -> str:
+    head = re.search(rf"(?m)^[a-z ]*(?:class|interface) {java.simple_name}\s+((?:extends|implements)[^{{]*)", java.text)
+    text = ""
+    for word in re.findall(r"\b[A-Z]\w*", re.sub(r"(?s)<.*>", "", head[1]) if head else ""):
+        imported = re.search(rf"(?m)^import ([\w.]+\.{word});", java.text)
+        if base := by_name.get(imported[1] if imported else f"{java.package}.{word}"):
+            text += base.text + inherited_text(base, by_name)
+    return text
 
 
 def without_comments(java: str) -> str:

@@ -22,6 +22,11 @@
       <version>${jackson.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

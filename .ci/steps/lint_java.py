@@ -1,0 +1,81 @@
+"""Checks Java files of a built checkout with the formatter, Checkstyle and Error Prone. Each warning fails.
+
+    lint_java.py [COMMIT]      only the files that differ from this commit
+"""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from commands import QUIET
+from junit import CHECKOUT, class_path, newest_jdk
+from placement import MATRIX_MODULES
+from suite import Suite
+
+ERROR_PRONE_JARS = CHECKOUT / "target/style/error-prone-classpath"
+
+# Linux limits the length of an argument. With more files than this, the formatter and Checkstyle read all files.
+NAMED_FILES_MAX = 1000
+
+# These are built without the root POM, or against old clients.
+WITHOUT_ERROR_PRONE = (*MATRIX_MODULES, "junit/projects")
+
+JAVAC_OPTIONS = [
+    "--release", "21", "-encoding", "UTF-8", "-parameters", "-proc:none", "-implicit:none", "-Werror",
+    "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-XDaddTypeAnnotationsToSymbol=true",
+]
+
+
+def has_style(files: list[str], jdk: str) -> bool:
+    """Runs the formatter and Checkstyle, and has Maven list the jars of Error Prone."""
+    named = [f"-Dstyle.files={','.join(files)}"] if len(files) <= NAMED_FILES_MAX else []
+    command = ["mvn", *QUIET, "-f", "pom-style.xml", "-Pstyle", "dependency:build-classpath", "verify"]
+    command += [f"-Dmdep.outputFile={ERROR_PRONE_JARS}", *named]
+    return subprocess.run(command, cwd=CHECKOUT, env={**os.environ, "JAVA_HOME": jdk}).returncode == 0
+
+
+def property_of(module: str, name: str) -> str:
+    found = re.search(f"<{name}>(.*)</{name}>", (CHECKOUT / module / "pom.xml").read_text())
+    return found[1] if found else ""
+
+
+def javac_arguments(module: str, files: list[str], output: str) -> list[str]:
+    exceptions = property_of(module, "static.analysis.exceptions")
+    plugin = property_of(".", "error.prone.arg").replace("${static.analysis.exceptions}", exceptions).strip()
+    return [*JAVAC_OPTIONS, plugin, "-cp", class_path(module), "-d", output, *files]
+
+
+def by_module(files: list[str]) -> dict[str, list[str]]:
+    modules: dict[str, list[str]] = {}
+    for file in files:
+        if "/src/" in file and not file.startswith(WITHOUT_ERROR_PRONE):
+            modules.setdefault(file.partition("/src/")[0], []).append(file)
+    return modules
+
+
+def passes_error_prone(files: list[str], jdk: str) -> bool:
+    # Maven's JVM opens the compiler's packages in the same way.
+    options = [line for line in (CHECKOUT / ".mvn/jvm.config").read_text().split() if line.startswith(("--add-", "-XX:"))]
+    with tempfile.TemporaryDirectory() as folder:
+        command = [f"{jdk}/bin/java", *options, "-cp", ERROR_PRONE_JARS.read_text().strip(), ".ci/steps/Compilations.java"]
+        for number, (module, chosen) in enumerate(by_module(files).items()):
+            arguments = javac_arguments(module, chosen, f"{folder}/classes-{number}")
+            Path(folder, str(number)).write_text("".join(f'"{argument}"\n' for argument in arguments))
+            command.append(f"{folder}/{number}")
+        return subprocess.run(command, cwd=CHECKOUT).returncode == 0
+
+
+def main(commit: str = "") -> int:
+    suite = Suite(CHECKOUT)
+    chosen = suite.changed_since(commit, "*.java") if commit else suite.files("*.java")
+    files = sorted(file for file in chosen if (CHECKOUT / file).exists())
+    print(f"checking {len(files)} Java files", flush=True)
+    jdk = newest_jdk()
+    return 0 if not files or all([has_style(files, jdk), passes_error_prone(files, jdk)]) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
