@@ -30,8 +30,8 @@ SMOKE_TESTS = """
 MOVED_TO_LONG = """
 """
 
-# Classes of .ci/run that .ci/long runs again, since they do more there, by their tier or by a fresh seed.
-LARGER_IN_LONG = ["KillTest", "MixedTest", "ReleaseUpgradeTest"]
+# Classes that do more in .ci/long, by their tier or by a fresh seed. So they run there even if .ci/run has them.
+LARGER_IN_LONG = ["AccidentsTest", "KilledBrokersTest", "KillTest", "MixedTest", "ReleaseUpgradeTest"]
 
 # Long tests that only .ci/deep runs, each with the test that it comes closest to.
 DEEP_ONLY = {
@@ -61,7 +61,7 @@ def tiers_of(test: JavaClass, tags: set[str]) -> set[str]:
 
 
 def has_tier(test: JavaClass, tier: str) -> bool:
-    return any(tier in tiers_of(test, tags) for tags in test.tags_of_tests)
+    return any(tier in tiers_of(test, tags) for _, tags in test.methods)
 
 
 def runs_in_ci(test: JavaClass) -> bool:

@@ -9,6 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 TEST_SOURCES = "/src/test/java/"
+METHOD_NAME = re.compile(r"(?m)^ +(?:[\w.]+(?:<.*>)? )+(\w+)\(")
 TEST_ANNOTATION = re.compile(r"(?m)^ +@(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b")
 
 
@@ -41,12 +42,13 @@ class JavaClass:
         return tags_in(self.text + self.inherited)
 
     @cached_property
-    def tags_of_tests(self) -> list[set[str]]:
-        """The tags of each test method, with those of the class."""
+    def methods(self) -> list[tuple[str, set[str]]]:
+        """The name of each test method, and its tags with those of the class."""
         text = self.text + self.inherited
         of_class = tags_in("".join(re.findall(r"(?m)^@.*\n", text)))
         # The formatter leaves no empty line between the annotations of a method.
-        return [of_class | tags_in(block) for block in text.split("\n\n") if TEST_ANNOTATION.search(block)]
+        blocks = filter(TEST_ANNOTATION.search, text.split("\n\n"))
+        return [(METHOD_NAME.findall(block)[0], of_class | tags_in(block)) for block in blocks]
 
     def is_seeded(self) -> bool:
         return "seeded" in self.tags

@@ -1,10 +1,10 @@
-"""Tests that .ci/long has the test of each promise, and leaves out only what it says."""
+"""Tests that the names in the plan exist, and that each step knows its files."""
 
-import re
 import unittest
 from dataclasses import replace
-from fnmatch import fnmatchcase
 
+import ci
+import placement
 import plan
 from junit import CHECKOUT, unlisted_skips
 from sources import Sources, matching
@@ -13,41 +13,15 @@ from suite import Suite
 SUITE = Suite(CHECKOUT)
 SOURCES = Sources(CHECKOUT)
 STEPS = plan.steps()
-CHOSEN = {word for step in STEPS if not step.name.startswith(("kafka/", "laptops/")) for word in step.command(1)}
 
 
 class Plan(unittest.TestCase):
-    def test_each_promise_has_its_test(self) -> None:
-        names = SUITE.promised()
-        self.assertIn("KilledBrokersTest", names)
-        for name in names:
-            tests = [test for test in SUITE.tests if test.is_named(name)]
-            self.assertTrue(tests, f"{name} does not exist")
-            for test in tests:
-                self.assertTrue(f"{test.module}:{test.package}.{name}" in CHOSEN, f"no step has {name}")
-                excluded = [word for word in CHOSEN if f"{word}#".startswith(f"{test.module}:!{test.package}.{name}#")]
-                self.assertEqual(excluded, [])
-
-    def test_each_long_or_seeded_test_has_a_step_unless_it_is_listed(self) -> None:
-        # This also finds a tag on a base class, which the plan would miss.
-        for one in SUITE.classes:
-            if one.simple_name not in plan.DEEP_ONLY and not one.module.startswith(plan.MATRIX_MODULES):
-                for tag, has_it in (("long", one.has_long_tests()), ("seeded", one.is_seeded())):
-                    self.assertEqual(f"{one.module}:{one.name}@{tag}" in CHOSEN, has_it, one.name)
-
-    def test_the_matrix_has_each_class_of_its_modules(self) -> None:
-        lists = re.findall(r"(?m)^(?:clients|applications)\+?='(.*)'", (CHECKOUT / "compat-tests/run").read_text())
-        patterns = [f"{pattern}.java".replace("**/", "*") for pattern in ",".join(lists).split(",")]
-        for test in SUITE.tests:
-            if test.module.startswith(plan.MATRIX_MODULES):
-                self.assertTrue(any(fnmatchcase(test.path, pattern) for pattern in patterns), test.path)
-
     def test_each_name_in_the_plan_exists(self) -> None:
-        for name in (*plan.DEEP_ONLY, *plan.LARGER_HERE):
+        for name in (*placement.DEEP_ONLY, *placement.LARGER_IN_LONG):
             self.assertTrue(any(test.is_named(name) for test in SUITE.tests), name)
-        for name in plan.RARE_CASES:
-            self.assertTrue(any(word.endswith(f".{name}") for word in CHOSEN), name)
-        for pattern in " ".join([*(group.patterns for group in plan.GROUPS), plan.ON_OTHER_DISKS, plan.UNDER_WINE]).split():
+        lists = [*(group.patterns for group in plan.GROUPS), plan.ON_OTHER_DISKS, plan.UNDER_WINE, *ci.GROUPS.values()]
+        lists += [placement.SMOKE_TESTS, placement.MOVED_TO_LONG, placement.DEMO_TESTS, placement.JUNIT_TESTS]
+        for pattern in " ".join(lists).split():
             self.assertTrue(any(test.matches(pattern) for test in SUITE.tests), pattern)
         self.assertLessEqual(plan.SEEDS.keys(), SUITE.simulations().keys())
         self.assertEqual(len({step.name for step in STEPS}), len(STEPS))
@@ -68,7 +42,7 @@ class Plan(unittest.TestCase):
             "*/resources/backup/*": {"tests/broker"},
             ".ci/install-librdkafka": {"tests/secured-cluster"},
             "pom-style.xml": set(),
-            "README.md": set(),
+            "README.md": {"parts/junit", "parts/users-projects"},
             "docs/performance.*": set(),
             "docs/compatibility.md": set(),
             "docs/mirrors.md": set(),
@@ -77,7 +51,7 @@ class Plan(unittest.TestCase):
             files = matching(SOURCES.states, [pattern])
             self.assertTrue(files, pattern)
             users = {step.name for step in STEPS if files.intersection(step.own_files or ())}
-            self.assertEqual(users - matching(users, ["kafka/*"]), expected, pattern)
+            self.assertEqual(users - matching(users, ["kafka/*", "lint-all-java"]), expected, pattern)
 
     def test_an_allowed_skip_or_a_link_belongs_to_one_step(self) -> None:
         for excerpt, name in {

@@ -1,99 +1,18 @@
-"""Tests the runner with stand-in steps, in a repository of its own."""
+"""Tests the runner with stand-in steps."""
 
 import json
 import os
 import re
-import shutil
 import signal
-import subprocess
-import sys
-import tempfile
-import time
-import unittest
 from pathlib import Path
 
 from runner import next_to_start
 from sources import Sources
+from stand_ins import HANG, WithStandIns
 from step import ALONE, BACKGROUND, Step
 
-# A stand-in notes its name and seed in "ran". It then runs the script of its name, if a test has written one.
-STAND_INS = """
-import sys
-from pathlib import Path
-from runner import main
-from step import Step
 
-def step(name, **more):
-    script = f"echo {name} $0 >> ../ran; [ ! -e ../{name[-1]}.sh ] || . ../{name[-1]}.sh"
-    return Step(name, lambda seed: ["sh", "-c", script, str(seed)], own_files=frozenset([f"bench/{name[-1]}"]), **more)
-
-steps = [step("one/a"), step("one/b"), step("two/c")]
-if Path("../special").exists():
-    steps = [step("counted/e", counts_tests=True), step("limited/f", limit_s=0.1)]
-if Path("../lanes").exists():
-    steps = [step("g", places=2), step("h", places=1), step("i", places=1), step("j", places=0, seed=5), step("k")]
-sys.exit(main(Path.cwd(), step("build"), steps))
-"""
-
-HANG = "sleep 600 & echo $! > ../sleeper.draft; mv ../sleeper.draft ../sleeper; wait"
-
-
-class Runner(unittest.TestCase):
-    def setUp(self) -> None:
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.checkout = self.folder / "checkout"
-        self.checkout.mkdir()
-        self.saved = self.checkout / ".ci/long-results.jsonl"
-        self.git("init")
-        (self.checkout / ".ci").mkdir()
-        (self.checkout / ".gitignore").write_text("target/\n/.ci/results/\n")
-        self.commit("first")
-
-    def git(self, *arguments: str) -> None:
-        command = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com", *arguments]
-        subprocess.run(command, cwd=self.checkout, check=True, capture_output=True)
-
-    def commit(self, text: str, file: str = "source") -> None:
-        (self.checkout / file).parent.mkdir(parents=True, exist_ok=True)
-        (self.checkout / file).write_text(text)
-        self.git("add", ".")
-        self.git("commit", "-m", text)
-
-    def script(self, step: str, text: str) -> None:
-        (self.folder / f"{step[-1]}.sh").write_text(text)
-
-    def start(self, *arguments: str) -> subprocess.Popen[str]:
-        return subprocess.Popen(
-            [sys.executable, "-B", "-c", STAND_INS, *arguments], cwd=self.checkout, text=True,
-            env=os.environ | {"PYTHONPATH": str(Path(__file__).resolve().parent)},
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-
-    def long(self, *arguments: str) -> tuple[int, list[str]]:
-        """Returns the exit code and the steps that ran. Keeps the output and the seeds."""
-        ran = self.folder / "ran"
-        ran.write_text("")
-        process = self.start(*arguments)
-        self.output = process.communicate()[0]
-        self.seeds = dict(line.split() for line in ran.read_text().splitlines())
-        return process.returncode, list(self.seeds)
-
-    def save_and_forget(self) -> None:
-        """Leaves only the saved results, as in a fresh clone."""
-        self.long("--save")
-        shutil.rmtree(self.checkout / ".ci/results")
-
-    def start_hanging(self, step: str, *arguments: str) -> tuple[subprocess.Popen[str], int]:
-        """Returns when the step hangs, with the runner and the id of a process that the step has started."""
-        self.script(step, HANG)
-        process = self.start(*arguments)
-        self.enterContext(process)
-        self.addCleanup(process.terminate)
-        while not (self.folder / "sleeper").exists():
-            self.assertIsNone(process.poll())
-            time.sleep(0.02)
-        (self.folder / f"{step[-1]}.sh").unlink()
-        return process, int((self.folder / "sleeper").read_text())
-
+class Runner(WithStandIns):
     def test_steps_run_once_after_one_build(self) -> None:
         self.assertEqual(self.long("--list"), (0, []))
         self.assertRegex(self.output, "one/a +not run")
@@ -168,7 +87,7 @@ class Runner(unittest.TestCase):
         self.commit("second")
         self.long("--save")
         self.assertIn("0 of 3", self.output)
-        self.assertEqual((self.checkout / ".ci/long-results.jsonl").read_text(), "")
+        self.assertEqual((self.checkout / ".ci/saved/results.jsonl").read_text(), "")
 
     def test_a_new_result_replaces_one_from_a_clock_that_is_ahead(self) -> None:
         self.long("two")
@@ -195,7 +114,7 @@ class Runner(unittest.TestCase):
                         re.sub(rb'"seconds": \d+', b'"seconds": null', line)):
             self.saved.write_bytes(line + damaged)
             self.assertEqual(self.long("--save"), (1, []))
-            self.assertRegex(self.output, r"^line 2 of \S+/long-results.jsonl is no result.*\n$")
+            self.assertRegex(self.output, r"^line 2 of \S+/results.jsonl is no result.*\n$")
             self.assertEqual(self.saved.read_bytes(), line + damaged)
 
     def test_saving_is_refused_while_the_product_has_uncommitted_changes(self) -> None:
@@ -252,9 +171,9 @@ class Runner(unittest.TestCase):
 
     def test_the_mode_of_an_uncommitted_file_counts(self) -> None:
         (self.checkout / "source").write_text("second")
-        before = Sources(self.checkout).product_digest
+        before = Sources(self.checkout).part_digests
         (self.checkout / "source").chmod(0o755)
-        self.assertNotEqual(Sources(self.checkout).product_digest, before)
+        self.assertNotEqual(Sources(self.checkout).part_digests, before)
 
     def test_the_build_is_deleted_only_after_a_resource_is_gone(self) -> None:
         self.commit("a module", "module/pom.xml")

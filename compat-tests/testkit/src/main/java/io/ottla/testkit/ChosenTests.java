@@ -15,7 +15,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs tests of one built module without Maven, for the steps of {@code .ci/long}. Each argument chooses tests: {@code
+ * Runs tests of one built module without Maven, for the steps in {@code .ci/steps}. Each argument chooses tests: {@code
  * CLASS}, {@code CLASS#METHOD} or {@code CLASS@TAG}. With a leading {@code !}, it leaves them out.
  */
 public final class ChosenTests {
