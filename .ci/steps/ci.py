@@ -19,14 +19,13 @@ from times import FULL, QUICK, STEP, TIMES, Time, Work
 
 # The classes that share a step. A class belongs to the first step that matches it. Slow steps come early.
 GROUPS = {
-    "full/processes": "compat.cluster.* compat.accidents.* compat.mi*.*",
-    "full/processes2": "compat.distribution.* compat.tools.* compat.formats.* compat.cr*.* compat.b*.*",
-    "full/processes3": "compat.groups.* compat.share.* compat.streams.* compat.transactions.*",
+    "full/processes": "compat.cluster.* compat.crash.* compat.formats.* compat.distribution.* compat.tools.*",
     "full/clients": "ottla.compat.* ottla.bench.*",
-    "full/simulated-nodes": "node.simulation.*",
-    "full/commands": "broker.cli.* broker.backup.* broker.mirror.*",
+    "full/simulations": "node.simulation.*",
     "full/nodes": "broker.node.* broker.cluster.* broker.observe.*",
+    "full/commands": "broker.cli.* broker.backup.* broker.mirror.*",
     "full/broker": "ottla.broker.*",
+    "full/storage": "ottla.storage.*",
     "full/others": "*",
 }
 

@@ -21,13 +21,28 @@ MATRIX_MODULES = ("compat-tests/clients", "compat-tests/image", "compat-tests/ap
 DEMO_TESTS = "ottla.demo.* compat.demo.*"
 JUNIT_TESTS = "ottla.junit.*"
 
-# The classes with real processes that run after each change.
+# The classes of those modules that run after each change. Most share one broker, and take a second or two.
 SMOKE_TESTS = """
-    *
+    differential.SameAnswers compat.acl.* compat.clients.Admin* clients.AutoCreation clients.ConsumerPosition clients.FetchLimits
+    clients.OlderVersions clients.ProducedRecords clients.RefusedRecords clients.SaslClients
+    badinput.Bad* badinput.IsolationLevel badinput.NoTimeLeft
+    crash.Kill cluster.KilledBrokers formats.Handover formats.FirstRelease formats.StoredSchemas tools.ReleaseUpgrade
+    groups.*Requests groups.Commit groups.Fencing groups.Migration groups.AdminGroupOffsets groups.HistoryCheck
+    compat.share.* streams.StreamsRequests streams.StreamsTopicRights
+    transactions.ConsumeTransformProduce transactions.Deduplication transactions.Fencing transactions.Isolation
+    transactions.*Protocol
+    distribution.Launcher distribution.Licenses distribution.ServerStart tools.TopicCommand tools.OfferedApis
+    plugins.PackagedPlugins compat.matrix.* mix.Model process.FreePorts
 """
 
 # The classes inside one JVM for which the budget of .ci/run has no room.
 MOVED_TO_LONG = """
+    net.TlsConnection tls.TlsStores tls.BoringSsl tls.CertificateRoles cluster.SaslCluster
+    oauth.TokenEndpoint oauth.JwtKeySource oauth.HttpsEndpoint
+    datafolder.DamagedFiles datafolder.StoredTieredCluster cluster.FailedLogInCluster cluster.ReplicationMetrics
+    console.StartPageOfCluster console.QueueBacklog console.Https prometheus.AbsentWhenOff
+    cli.AdoptedLog cli.ApplyProgram cli.BackupUpkeep cli.CommandRehearsal cli.HungBroker cli.Mirror cli.StatusOfCluster
+    simulation.SickDisk simulation.CostOfReturn protobuf.Fuzz s3.S3Store
 """
 
 # Classes that do more in .ci/long, by their tier or by a fresh seed. So they run there even if .ci/run has them.

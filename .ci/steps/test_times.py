@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 
 import times
-from times import BUDGET_S, FULL, QUICK, STEP, Time, Work
+from times import FULL, QUICK, STEP, Time, Work
 
 WORK = Work(["quick"], ["a.QuickTest"], {"full/one": ["a.FirstTest"], "full/two": ["a.SecondTest"]}, ["lint"])
 RECORD = {
@@ -20,7 +20,7 @@ class Budget(unittest.TestCase):
         self.assertTrue(times.verdict(WORK, RECORD)[0])
 
     def test_a_slow_class_exceeds_the_budget_even_if_it_only_waits(self) -> None:
-        holds, text = times.verdict(WORK, RECORD | {(FULL, "a.SecondTest"): Time(BUDGET_S - 400, 1)})
+        holds, text = times.verdict(WORK, RECORD | {(FULL, "a.SecondTest"): Time(800, 1)})
         self.assertFalse(holds)
         self.assertRegex(text, r"placement.py. The slowest are:\n +800.0 s  a.SecondTest")
 

@@ -20,7 +20,9 @@ TIMES = ".ci/saved/times.tsv"
 HEADER = "kind\tname\twall_s\tcpu_s\n"
 STEP, QUICK, FULL = "step", "quick", "full"
 
-BUDGET_S = 20 * 60
+# A run may take 20 minutes, even on a day when the machine is this much slower than on the day of the record.
+SLOW_DAY = 1.7
+BUDGET_S = round(20 * 60 / SLOW_DAY)
 CORES = 2
 # A class that takes longer belongs to the full tier. So a new class of the quick tier can wait for its record.
 QUICK_CLASS_S = 2
@@ -125,7 +127,7 @@ def verdict(work: Work, times: dict[Key, Time]) -> tuple[bool, str]:
     if names := work.unrecorded(times):
         return False, f"{TIMES} has no time for {', '.join(names)}. When this run has ended, call '.ci/run --save'"
     seconds = work.seconds(times)
-    text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s"
+    text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s, or 20 minutes on a slow day"
     if seconds <= BUDGET_S:
         return True, text
     slowest = sorted(work.full_classes(), key=lambda name: -times[FULL, name].wall_s)[:10]
