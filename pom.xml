@@ -92,7 +92,8 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <re2j.version>1.9</re2j.version>
+    <!-- As in Kafka, whose tools and plug-ins use this jar too. -->
+    <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snappy.version>1.1.10.13</snappy.version>
@@ -237,13 +238,6 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
-        <!-- Annotations, which nothing reads at runtime. -->
-        <exclusions>
-          <exclusion>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

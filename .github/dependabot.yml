@@ -21,7 +21,6 @@ updates:
           - com.github.luben:*
           - com.google.api.grpc:*
           - com.google.protobuf:*
-          - com.google.re2j:*
           - com.networknt:*
           - info.picocli:*
           - io.netty:*
@@ -38,8 +37,9 @@ updates:
         patterns: ["*"]
     ignore:
       - dependency-name: io.ottla:*
-      # A new version of Kafka changes the protocol and the settings. Its broker also sets the versions of the next two.
+      # A new version of Kafka changes the protocol and the settings. Its broker also sets the versions of the next three.
       - dependency-name: org.apache.kafka:*
+      - dependency-name: com.google.re2j:*
       - dependency-name: org.apache.logging.log4j:*
       - dependency-name: org.apache.zookeeper:*
       # The parent POM of newer versions is missing.
