@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests a broker that lacks the lz4 library, as an embedded one may, or cannot load the native code of a codec. */
 class MissingLibraryTest {
     private static final String HINT = "lz4 records need at.yawk.lz4:lz4-java on the broker's class path";
+    private static final String SNAPPY_FALLBACK = "org.xerial.snappy.purejava";
 
     @Test
     void lz4BatchesThatMustBeUnpackedOrPackedAreRefusedWithTheRemedy()
@@ -41,13 +42,9 @@ class MissingLibraryTest {
     @EnumSource(names = {"SNAPPY", "ZSTD"})
     void batchesThatNeedUnloadableNativeCodeAreRefusedWithTheRemedy(Compression compression)
             throws IOException, ReflectiveOperationException {
-        try (URLClassLoader withoutNativeCode =
-                new URLClassLoader(classPathWithoutLz4(), ClassLoader.getPlatformClassLoader()) {
-                    @Override
-                    public URL findResource(String name) {
-                        return name.matches(".*\\.(so|dylib|dll)") ? null : super.findResource(name);
-                    }
-                }) {
+        // The application of an embedded broker may have a snappy-java without a fallback.
+        System.setProperty(SNAPPY_FALLBACK, "false");
+        try (URLClassLoader withoutNativeCode = withoutNativeCode()) {
             List<String> decisions = decisions(withoutNativeCode).apply(packed(compression));
 
             assertThat(decisions).startsWith("stored as it came: admitted", "sampled: admitted");
@@ -55,7 +52,26 @@ class MissingLibraryTest {
                     .allSatisfy(decision -> assertThat(decision)
                             .contains(
                                     "cannot load the native code for " + compression.configName(), "-Djava.io.tmpdir"));
+        } finally {
+            System.clearProperty(SNAPPY_FALLBACK);
         }
+    }
+
+    @Test
+    void snappyWorksWithoutItsNativeCode() throws IOException, ReflectiveOperationException {
+        try (URLClassLoader withoutNativeCode = withoutNativeCode()) {
+            assertThat(decisions(withoutNativeCode).apply(packed(Compression.SNAPPY)))
+                    .contains("unpacked: admitted", "packed: admitted", "read from a log: records");
+        }
+    }
+
+    private static URLClassLoader withoutNativeCode() throws IOException {
+        return new URLClassLoader(classPathWithoutLz4(), ClassLoader.getPlatformClassLoader()) {
+            @Override
+            public URL findResource(String name) {
+                return name.matches(".*\\.(so|dylib|dll)") ? null : super.findResource(name);
+            }
+        };
     }
 
     private static byte[] packed(Compression compression) {
