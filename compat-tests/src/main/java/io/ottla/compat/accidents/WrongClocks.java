@@ -1,5 +1,6 @@
 package io.ottla.compat.accidents;
 
+import io.ottla.compat.process.FakeClock;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;

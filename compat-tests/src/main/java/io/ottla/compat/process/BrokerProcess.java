@@ -79,6 +79,7 @@ abstract class BrokerProcess implements Target {
             close();
             throw e;
         }
+        removeFilesOfFakeClock();
     }
 
     @Override
@@ -104,6 +105,17 @@ abstract class BrokerProcess implements Target {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for " + kind() + " to end", e);
+        }
+        removeFilesOfFakeClock();
+    }
+
+    private void removeFilesOfFakeClock() {
+        if (FakeClock.isUsedBy(settings)) {
+            try {
+                FakeClock.removeSharedMemory(pid());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

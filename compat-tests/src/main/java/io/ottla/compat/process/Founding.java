@@ -14,13 +14,7 @@ public enum Founding {
     BY_OTTLA {
         @Override
         List<String> command(ReferenceJvm kafka, List<String> arguments) {
-            List<String> command = new ArrayList<>(List.of(
-                    "env",
-                    "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
-                    "sh",
-                    Installation.ottlaHome().resolve("bin/ottla").toString()));
-            command.addAll(arguments);
-            return command;
+            return OttlaProcess.commandOf(Installation.ottlaHome(), arguments);
         }
     },
 
@@ -46,10 +40,18 @@ public enum Founding {
 
     /** @param kafka the release of Kafka's tool */
     void format(ReferenceJvm kafka, Path properties, String clusterId, List<String> options) {
+        runFormat(command(kafka, formatArguments(properties, clusterId, options)));
+    }
+
+    static List<String> formatArguments(Path properties, String clusterId, List<String> options) {
         List<String> arguments =
                 new ArrayList<>(List.of("format", "--cluster-id", clusterId, "--config", properties.toString()));
         arguments.addAll(options);
-        ToolResult result = ToolProcess.run(command(kafka, arguments), null, AT_MOST);
+        return arguments;
+    }
+
+    static void runFormat(List<String> command) {
+        ToolResult result = ToolProcess.run(command, null, AT_MOST);
         if (result.exitCode() != 0) {
             throw new AssertionError("cannot format: " + result);
         }

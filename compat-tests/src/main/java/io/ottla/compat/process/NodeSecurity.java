@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * The encryption and logins of a cluster, for all its listeners.
  *
- * @param protocol the security protocol. The listener for clients and brokers has the same name
+ * @param protocol the name of the listener for clients. Unless {@code ofNodes} maps it, it is the security protocol
  * @param ofNodes the settings of each node for its encryption and logins
  * @param ofClients the settings of a client, apart from the addresses
  * @param formatOptions options of the tool that formats the nodes' folders
@@ -122,11 +122,7 @@ public record NodeSecurity(
 
     /** Adds the settings of this security to those of a node. */
     public TargetSettings secure(TargetSettings node) {
-        TargetSettings secured = node;
-        for (Map.Entry<String, String> setting : ofNodes.entrySet()) {
-            secured = secured.with(setting.getKey(), setting.getValue());
-        }
-        return secured;
+        return node.with(ofNodes);
     }
 
     /** The settings by which a client connects to these addresses. */

@@ -32,6 +32,11 @@ public final class OttlaProcess extends BrokerProcess {
     }
 
     @Override
+    public List<String> formatCommand(List<String> arguments) {
+        return commandOf(home, arguments);
+    }
+
+    @Override
     void prepare() throws IOException {
         Properties properties = new Properties();
         properties.putAll(settings().properties());
@@ -57,6 +62,17 @@ public final class OttlaProcess extends BrokerProcess {
         // Run by sh, because a copied script may have lost its executable bit.
         command.addAll(
                 List.of("sh", home.resolve("bin/ottla").toString(), "start", "--config", propertiesFile.toString()));
+        return command;
+    }
+
+    /** The command that runs {@code bin/ottla} of a distribution with the Java of the tests. */
+    static List<String> commandOf(Path home, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
+                "sh",
+                home.resolve("bin/ottla").toString()));
+        command.addAll(arguments);
         return command;
     }
 

@@ -27,6 +27,11 @@ final class ReferenceProcess extends BrokerProcess {
     }
 
     @Override
+    public List<String> formatCommand(List<String> arguments) {
+        return Founding.BY_KAFKA.command(settings().referenceJvm(), arguments);
+    }
+
+    @Override
     void prepare() throws IOException {
         String client = settings().host() + ":" + settings().port();
         String controller = settings().host() + ":" + settings().controllerPort();

@@ -2,6 +2,7 @@ package io.ottla.compat.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A broker under test, in its own process. It can be stopped and started again with the same folder and port. {@link
@@ -11,6 +12,9 @@ public interface Target extends AutoCloseable {
     TargetKind kind();
 
     TargetSettings settings();
+
+    /** The command that runs the format tool of this broker's own program and release. */
+    List<String> formatCommand(List<String> arguments);
 
     /** Starts the broker and waits until it serves. Kafka's data folder is formatted first if it is new. */
     void start();

@@ -74,15 +74,29 @@ public record TargetSettings(
 
     /** These settings for a single node that opens its controller listener, as Kafka always does. */
     public TargetSettings withOpenController() {
-        String controller = host() + ":" + controllerPort;
+        String controller = controllerAddress();
         return with("listeners", "PLAINTEXT://" + host() + ":" + port + ",CONTROLLER://" + controller)
                 .with("controller.quorum.voters", NODE_ID + "@" + controller);
     }
 
     public TargetSettings with(String key, String value) {
+        return with(Map.of(key, value));
+    }
+
+    public TargetSettings with(Map<String, String> further) {
         Map<String, String> more = new LinkedHashMap<>(properties);
-        more.put(key, value);
-        return new TargetSettings(workFolder, dataFolder, port, controllerPort, more, referenceJvm, ottlaHeap, network);
+        more.putAll(further);
+        return withOnly(more);
+    }
+
+    public TargetSettings without(String key) {
+        Map<String, String> fewer = new LinkedHashMap<>(properties);
+        fewer.remove(key);
+        return withOnly(fewer);
+    }
+
+    private TargetSettings withOnly(Map<String, String> all) {
+        return new TargetSettings(workFolder, dataFolder, port, controllerPort, all, referenceJvm, ottlaHeap, network);
     }
 
     public TargetSettings withDataFolder(Path folder) {
@@ -112,6 +126,19 @@ public record TargetSettings(
     /** The folder whose jars the broker finds on its class path. Most tests do not make it. */
     public Path pluginFolder() {
         return workFolder.resolve("plugins");
+    }
+
+    /** The properties file with which a {@link ProcessCluster} has formatted the node. Tools can take it too. */
+    public Path formatFile() {
+        return workFolder.resolve("format.properties");
+    }
+
+    public int nodeId() {
+        return Integer.parseInt(properties.get("node.id"));
+    }
+
+    public String controllerAddress() {
+        return host() + ":" + controllerPort;
     }
 
     public String host() {

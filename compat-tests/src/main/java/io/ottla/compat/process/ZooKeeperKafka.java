@@ -24,6 +24,11 @@ public final class ZooKeeperKafka extends BrokerProcess {
     }
 
     @Override
+    public List<String> formatCommand(List<String> arguments) {
+        return Founding.BY_KAFKA.command(release, arguments);
+    }
+
+    @Override
     void prepare() throws IOException {
         Path folder = settings().workFolder();
         if (zooKeeper == null) {

@@ -2,7 +2,7 @@ package io.ottla.bench.soak.cluster;
 
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.accidents.Clones;
-import io.ottla.compat.accidents.FakeClock;
+import io.ottla.compat.process.FakeClock;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

@@ -1,6 +1,6 @@
 package io.ottla.bench.soak.fault;
 
-import io.ottla.compat.accidents.FakeClock;
+import io.ottla.compat.process.FakeClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

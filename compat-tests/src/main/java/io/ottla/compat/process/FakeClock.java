@@ -1,6 +1,5 @@
-package io.ottla.compat.accidents;
+package io.ottla.compat.process;
 
-import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,8 @@ import java.util.stream.Stream;
 
 /** Changes the time of day for one broker's process, by the library libfaketime. */
 public final class FakeClock {
+    private static final String CLOCK_FILE = "FAKETIME_TIMESTAMP_FILE=";
+
     private FakeClock() {}
 
     public static boolean isInstalled() throws IOException {
@@ -25,7 +26,7 @@ public final class FakeClock {
         return node.at(node.network()
                 .preloading(library().orElseThrow())
                 .withVariables(
-                        "FAKETIME_TIMESTAMP_FILE=" + clockFile(node),
+                        CLOCK_FILE + clockFile(node),
                         "FAKETIME_CACHE_DURATION=1",
                         "FAKETIME_DONT_FAKE_MONOTONIC=1",
                         // Otherwise, each timed wait of Java ends at once.
@@ -38,6 +39,10 @@ public final class FakeClock {
         String offset = String.format(Locale.ROOT, "%+d", ahead.toSeconds());
         Path next = Files.writeString(node.workFolder().resolve("clock.next"), offset);
         Files.move(next, clockFile(node), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    static boolean isUsedBy(TargetSettings node) {
+        return node.network().launcher().stream().anyMatch(word -> word.startsWith(CLOCK_FILE));
     }
 
     /** The library would leave these files behind. A running process keeps its mapping of them. */
