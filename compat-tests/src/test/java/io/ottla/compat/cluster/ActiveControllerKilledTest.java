@@ -3,14 +3,14 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OwnTarget;
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -38,11 +38,15 @@ class ActiveControllerKilledTest {
     void acknowledgedTopicsAreKept(Founding founding, TestReporter reporter) throws InterruptedException {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
         Quorum quorum = founding == Founding.BY_OTTLA ? Quorum.DYNAMIC : Quorum.STATIC;
-        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), founding, quorum);
-                TopicCreations creations = new TopicCreations(nodes)) {
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kind(kind)
+                        .formattedBy(founding)
+                        .quorum(quorum)
+                        .start();
+                TopicCreations creations = new TopicCreations(cluster)) {
             for (int kill = 0; kill < KILLS; kill++) {
                 creations.awaitMore(5, System.nanoTime());
-                Target leader = nodes.activeController();
+                Target leader = cluster.activeController();
                 leader.kill();
                 long sinceNanos = System.nanoTime();
                 Duration gap = creations.awaitMore(1, sinceNanos);
@@ -51,7 +55,7 @@ class ActiveControllerKilledTest {
             }
             List<String> acknowledged = creations.end();
             assertThat(acknowledged).hasSizeGreaterThan(KILLS * 5);
-            nodes.awaitTopics(acknowledged);
+            Topics.awaitKnown(cluster, acknowledged);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,15 +52,15 @@ class CopiedOnceTest {
     void eachRecordIsCopiedOnceAndInOrder(boolean asGroup, TestReporter reporter) throws Exception {
         int records = RECORDS_AN_OUTAGE * (Outages.COUNT + 1);
         List<Copier> copiers = new ArrayList<>();
-        try (Nodes nodes = Nodes.startReplicated(folder);
-                Admin admin = nodes.admin()) {
-            Clients.createTopic(nodes.node(1), "input", PARTITIONS, Map.of());
-            Clients.createTopic(nodes.node(1), "output", PARTITIONS, Map.of());
-            fill(nodes, records);
+        try (ProcessCluster cluster = Clusters.startReplicated(folder);
+                Admin admin = cluster.admin()) {
+            Clients.createTopic(cluster.node(1), "input", PARTITIONS, Map.of());
+            Clients.createTopic(cluster.node(1), "output", PARTITIONS, Map.of());
+            fill(cluster, records);
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                copiers.add(copier(nodes, partition, asGroup));
+                copiers.add(copier(cluster, partition, asGroup));
             }
-            Outages outages = new Outages(nodes, reporter);
+            Outages outages = new Outages(cluster, reporter);
             for (int outage = 1; outage <= Outages.COUNT; outage++) {
                 awaitCopied(admin, copiers, (long) outage * RECORDS_AN_OUTAGE * PARTITIONS - RECORDS_AN_OUTAGE);
                 Runnable end = outages.begin();
@@ -73,14 +74,14 @@ class CopiedOnceTest {
                     COPIED_WITHIN,
                     () -> "the copiers to end; copied are " + copied(admin) + written(copiers),
                     () -> copiers.stream().allMatch(Copier::hasFinished));
-            assertCopied(nodes, records);
+            assertCopied(cluster, records);
         } finally {
             copiers.forEach(Copier::close);
         }
     }
 
-    private static void fill(Nodes nodes, int records) {
-        try (Producer<String, String> producer = Clients.producer(nodes.node(1), Map.of())) {
+    private static void fill(ProcessCluster cluster, int records) {
+        try (Producer<String, String> producer = Clients.producer(cluster.node(1), Map.of())) {
             for (int number = 0; number < records; number++) {
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     var unused =
@@ -90,7 +91,7 @@ class CopiedOnceTest {
         }
     }
 
-    private Copier copier(Nodes nodes, int partition, boolean asGroup) {
+    private Copier copier(ProcessCluster cluster, int partition, boolean asGroup) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--input-topic",
                 "input",
@@ -106,7 +107,7 @@ class CopiedOnceTest {
         if (asGroup) {
             arguments.add("--group-mode");
         }
-        return new Copier(nodes, "copier-" + partition, arguments, folder);
+        return new Copier(cluster, "copier-" + partition, arguments, folder);
     }
 
     private static void awaitCopied(Admin admin, List<Copier> copiers, long count) {
@@ -131,12 +132,12 @@ class CopiedOnceTest {
         return copiers.stream().map(Copier::written).reduce("\n", String::concat);
     }
 
-    private static void assertCopied(Nodes nodes, int records) {
+    private static void assertCopied(ProcessCluster cluster, int records) {
         List<String> expected =
                 IntStream.range(0, records).mapToObj(Integer::toString).toList();
         Map<Integer, List<String>> copied = new HashMap<>();
         try (Consumer<String, String> consumer = Clients.consumer(
-                nodes.node(1), Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"))) {
+                cluster.node(1), Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"))) {
             List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
                     .mapToObj(partition -> new TopicPartition("output", partition))
                     .toList();

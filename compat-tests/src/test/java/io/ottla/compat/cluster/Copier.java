@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.tool.ReferenceJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,9 +23,9 @@ final class Copier implements AutoCloseable {
      * @param name the transactional id
      * @param arguments further arguments of the tool
      */
-    Copier(Nodes nodes, String name, List<String> arguments, Path folder) {
+    Copier(ProcessCluster cluster, String name, List<String> arguments, Path folder) {
         List<String> all = new ArrayList<>(
-                List.of("--broker-list", nodes.bootstrap(), "--transactional-id", name, "--enable-random-aborts"));
+                List.of("--broker-list", cluster.bootstrap(), "--transactional-id", name, "--enable-random-aborts"));
         all.addAll(arguments);
         this.command = ReferenceJvm.QUICK.tool("org.apache.kafka.tools.TransactionalMessageCopier", all);
         this.log = folder.resolve(name + ".log");

@@ -35,7 +35,7 @@ final class CountedLoad {
 
     /** Creates the topic, and waits for its leader. Records need a key, and must be small. */
     static void create(Admin admin, List<Integer> replicas) {
-        Nodes.create(
+        Topics.create(
                 admin,
                 new NewTopic(PARTITION.topic(), Map.of(0, replicas))
                         .configs(Map.of("cleanup.policy", "compact,delete", "max.message.bytes", "500")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.JavaProgram;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.streams.CountedWords;
 import io.ottla.compat.streams.WordCountMain;
 import io.ottla.testkit.Await;
@@ -35,16 +36,16 @@ class CountedOnceTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void eachWordIsCountedOnce(TestReporter reporter) throws Exception {
-        try (Nodes nodes = Nodes.startReplicated(folder);
-                JavaProgram first = instance(nodes, 1);
-                JavaProgram second = instance(nodes, 2)) {
+        try (ProcessCluster cluster = Clusters.startReplicated(folder);
+                JavaProgram first = instance(cluster, 1);
+                JavaProgram second = instance(cluster, 2)) {
             for (String topic : List.of("lines", "counts")) {
-                Clients.createTopic(nodes.node(1), topic, CountedWords.PARTITIONS, Map.of());
+                Clients.createTopic(cluster.node(1), topic, CountedWords.PARTITIONS, Map.of());
             }
             first.start();
             second.start();
-            Outages outages = new Outages(nodes, reporter);
-            CountedWords words = new CountedWords(nodes.bootstrap(), outages.random());
+            Outages outages = new Outages(cluster, reporter);
+            CountedWords words = new CountedWords(cluster.bootstrap(), outages.random());
             List<JavaProgram> instances = List.of(first, second);
             for (int outage = 0; outage < Outages.COUNT; outage++) {
                 long before = CountedWords.total(words.sent());
@@ -61,12 +62,12 @@ class CountedOnceTest {
         }
     }
 
-    private JavaProgram instance(Nodes nodes, int number) throws IOException {
+    private JavaProgram instance(ProcessCluster cluster, int number) throws IOException {
         return new JavaProgram(
                 WordCountMain.class.getName(),
                 List.of(
                         "application.id=word-count",
-                        "bootstrap.servers=" + nodes.bootstrap(),
+                        "bootstrap.servers=" + cluster.bootstrap(),
                         "state.dir=" + folder.resolve("state-" + number),
                         "processing.guarantee=exactly_once_v2",
                         "statestore.cache.max.bytes=0",

@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Networks;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -75,16 +73,13 @@ class CutLinksTest {
     void acknowledgedRecordsAreKeptOnceAndInOrder(TestReporter reporter) throws Exception {
         assumeTrue(Networks.arePermitted(), "needs ip, nft, and the right to make network namespaces");
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        try (Networks networks = Networks.of(3);
-                Nodes nodes = Nodes.start(
-                        folder,
-                        Collections.nCopies(3, kind),
-                        Founding.BY_OTTLA,
-                        Quorum.DYNAMIC,
-                        id -> networks.ofNode(id));
-                Admin admin = nodes.admin()) {
-            NumberedLoad.checkDuring(CUTS, nodes, admin, (records, cut) -> {
-                long pauseMs = cut(Cut.values()[cut % Cut.values().length], networks, nodes, records);
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kind(kind)
+                        .networks(Networks.of(3))
+                        .start();
+                Admin admin = cluster.admin()) {
+            NumberedLoad.checkDuring(CUTS, cluster, admin, (records, cut) -> {
+                long pauseMs = cut(Cut.values()[cut % Cut.values().length], cluster.networks(), cluster, records);
                 reporter.publishEntry("cut " + cut, "a partition was not written to for " + pauseMs + " ms");
                 awaitInSync(admin);
             });
@@ -94,8 +89,9 @@ class CutLinksTest {
     /**
      * Cuts a link for a random time. Returns the longest time that a partition was without an acknowledged record.
      */
-    private long cut(Cut cut, Networks networks, Nodes nodes, NumberedRecords records) throws InterruptedException {
-        int controller = nodes.idOfActiveController();
+    private long cut(Cut cut, Networks networks, ProcessCluster cluster, NumberedRecords records)
+            throws InterruptedException {
+        int controller = cluster.idOfActiveController();
         int one = controller % 3 + 1;
         int other = one % 3 + 1;
         long sinceNanos = System.nanoTime();

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Networks;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,36 +42,31 @@ class CutOffControllerTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void aCutOffControllerConfirmsNoTopic(TargetKind kind, TestReporter reporter) throws InterruptedException {
         assumeTrue(Networks.arePermitted(), "needs ip, nft, and the right to make network namespaces");
-        try (Networks networks = Networks.of(3);
-                Nodes nodes = Nodes.start(
-                        folder,
-                        Collections.nCopies(3, kind),
-                        Founding.BY_OTTLA,
-                        Quorum.DYNAMIC,
-                        id -> networks.ofNode(id))) {
+        try (ProcessCluster cluster =
+                Clusters.ofThree(folder).kind(kind).networks(Networks.of(3)).start()) {
             for (int cut = 0; cut < CUTS; cut++) {
-                cutOff(nodes, networks, cut, reporter);
+                cutOff(cluster, cluster.networks(), cut, reporter);
             }
         }
     }
 
-    private static void cutOff(Nodes nodes, Networks networks, int round, TestReporter reporter)
+    private static void cutOff(ProcessCluster cluster, Networks networks, int round, TestReporter reporter)
             throws InterruptedException {
-        int leader = nodes.idOfActiveController();
+        int leader = cluster.idOfActiveController();
         long sinceNanos = System.nanoTime();
         networks.cutOff(leader);
         String refused = "by-the-cut-off-" + round;
-        boolean isDone = create(nodes.node(leader), refused);
+        boolean isDone = create(cluster.node(leader), refused);
         assertThat(isDone).as("the cut-off controller has created " + refused).isFalse();
         String created = "by-the-others-" + round;
-        Target other = nodes.node(leader % 3 + 1);
+        Target other = cluster.node(leader % 3 + 1);
         Await.until(AGREED_WITHIN, () -> "the others to create " + created, () -> create(other, created));
         reporter.publishEntry(
                 "cut " + round,
                 "others create a topic after "
                         + Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis() + " ms");
         networks.heal(leader);
-        for (Target node : nodes.all()) {
+        for (Target node : cluster.nodes()) {
             Await.until(
                     AGREED_WITHIN,
                     () -> node.bootstrap() + " to know " + created,

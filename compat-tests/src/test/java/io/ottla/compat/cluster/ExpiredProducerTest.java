@@ -3,15 +3,13 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Target;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -34,20 +32,21 @@ class ExpiredProducerTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void oneRetryIsEnoughAfterAnElection(TargetKind kind) throws Exception {
-        Function<TargetSettings, Target> program =
-                settings -> kind.create(settings.with("producer.id.expiration.ms", "1000")
-                        .with("producer.id.expiration.check.interval.ms", "200"));
-        try (Nodes nodes = Nodes.start(folder, program);
-                Admin admin = nodes.admin();
-                var producer = Clients.producer(nodes.node(1), Map.of("retries", 1))) {
-            Nodes.create(admin, new NewTopic(PARTITION.topic(), 1, (short) 3));
-            nodes.awaitTopics(List.of(PARTITION.topic()));
-            Replicas replicas = new Replicas(admin, nodes.all());
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kind(kind)
+                        .set("producer.id.expiration.ms", "1000")
+                        .set("producer.id.expiration.check.interval.ms", "200")
+                        .start();
+                Admin admin = cluster.admin();
+                var producer = Clients.producer(cluster.node(1), Map.of("retries", 1))) {
+            Topics.create(admin, new NewTopic(PARTITION.topic(), 1, (short) 3));
+            Topics.awaitKnown(cluster, List.of(PARTITION.topic()));
+            Replicas replicas = new Replicas(admin, cluster.nodes());
             for (int leader = 1; leader <= 3; leader++) {
                 awaitNoProducer(admin, leader);
                 if (leader == 3) {
                     // This leader has only its snapshot to go by.
-                    nodes.restartAs(leader, kind::create);
+                    cluster.restartAs(leader, kind::create);
                     replicas.awaitInSync(PARTITION);
                 }
                 replicas.lead(PARTITION, leader);

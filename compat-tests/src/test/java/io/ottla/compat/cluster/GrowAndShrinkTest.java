@@ -62,8 +62,8 @@ class GrowAndShrinkTest {
         cluster = GrowingCluster.found(folder, kind, SETTINGS, 1);
         Map<String, Object> connection = cluster.connection();
         admin = Admin.create(connection);
-        Nodes.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 1));
-        Nodes.create(admin, new NewTopic(GROUP, PARTITIONS, (short) 1));
+        Topics.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 1));
+        Topics.create(admin, new NewTopic(GROUP, PARTITIONS, (short) 1));
         NumberedLog log = new NumberedLog(connection, TOPIC, PARTITIONS);
         NumberReader copier = new NumberCopier(GROUP, connection, "classic");
         Map<Integer, List<Long>> written;

@@ -2,8 +2,8 @@ package io.ottla.compat.cluster;
 
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
@@ -76,11 +76,12 @@ class KilledBrokersTest {
             throws Exception {
         NodeSecurity security =
                 isSecured ? NodeSecurity.strictest(folder.resolve("certificates"), kinds) : NodeSecurity.NONE;
-        try (Nodes nodes = Nodes.start(folder, kinds, Founding.BY_OTTLA, security);
-                Admin admin = nodes.admin()) {
-            NumberedLoad.checkDuring(isSecured ? SECURED_KILLS : KILLS, nodes, admin, (records, kill) -> {
+        try (ProcessCluster cluster =
+                        Clusters.ofThree(folder).kinds(kinds).security(security).start();
+                Admin admin = cluster.admin()) {
+            NumberedLoad.checkDuring(isSecured ? SECURED_KILLS : KILLS, cluster, admin, (records, kill) -> {
                 Role role = Role.values()[kill % Role.values().length];
-                long pauseMs = killOne(role, nodes, admin, records);
+                long pauseMs = killOne(role, cluster, admin, records);
                 reporter.publishEntry(
                         "kill " + kill + ", " + role,
                         "the producer has written to every partition after " + pauseMs + " ms");
@@ -92,12 +93,13 @@ class KilledBrokersTest {
      * Kills and restarts a node. Returns the milliseconds from the kill until the producer has written to every
      * partition.
      */
-    private long killOne(Role role, Nodes nodes, Admin admin, NumberedRecords records) throws InterruptedException {
+    private long killOne(Role role, ProcessCluster cluster, Admin admin, NumberedRecords records)
+            throws InterruptedException {
         for (int partition = 0; partition < NumberedLoad.PARTITIONS; partition++) {
             records.awaitNext(partition, System.nanoTime());
         }
         Thread.sleep(random.nextInt(2_000));
-        Target killed = nodes.node(idOf(role, nodes, admin));
+        Target killed = cluster.node(idOf(role, cluster, admin));
         killed.kill();
         long sinceNanos = System.nanoTime();
         long longestMs = 0;
@@ -110,9 +112,9 @@ class KilledBrokersTest {
         return longestMs;
     }
 
-    private int idOf(Role role, Nodes nodes, Admin admin) {
+    private int idOf(Role role, ProcessCluster cluster, Admin admin) {
         return switch (role) {
-            case ACTIVE_CONTROLLER -> nodes.idOfActiveController();
+            case ACTIVE_CONTROLLER -> cluster.idOfActiveController();
             case LEADER -> leader(admin, NumberedLoad.TOPIC, random.nextInt(NumberedLoad.PARTITIONS));
             // The only partition. Its leader coordinates all groups.
             case COORDINATOR -> leader(admin, "__consumer_offsets", 0);

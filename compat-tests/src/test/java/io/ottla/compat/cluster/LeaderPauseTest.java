@@ -2,8 +2,7 @@ package io.ottla.compat.cluster;
 
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
@@ -70,16 +69,16 @@ class LeaderPauseTest {
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void anotherBrokerTakesOver(End end, TestReporter reporter) throws Exception {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);
-                Admin admin = nodes.admin()) {
+        try (ProcessCluster cluster = Clusters.ofThree(folder).kind(kind).start();
+                Admin admin = cluster.admin()) {
             createTopics(admin);
             List<Long> pausesMs = new ArrayList<>();
-            try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1, Map.of())) {
+            try (NumberedRecords records = new NumberedRecords(cluster, TOPIC, 1, Map.of())) {
                 for (int round = 0; round < KILLS; round++) {
                     awaitInSync(admin);
                     records.awaitMore(0, RECORDS_BETWEEN_ROUNDS);
-                    Target leader = nodes.node(partition(admin).leader().id());
-                    boolean isController = leader == nodes.activeController();
+                    Target leader = cluster.node(partition(admin).leader().id());
+                    boolean isController = leader == cluster.activeController();
                     long sinceNanos = System.nanoTime();
                     end.end.accept(leader);
                     long tookMs =
@@ -92,7 +91,7 @@ class LeaderPauseTest {
                                     + " ms");
                     leader.start();
                 }
-                new NumberedLog(nodes, TOPIC, 1).check(records.end());
+                new NumberedLog(cluster, TOPIC, 1).check(records.end());
             }
             Collections.sort(pausesMs);
             reporter.publishEntry(
@@ -103,8 +102,8 @@ class LeaderPauseTest {
 
     private static void createTopics(Admin admin) {
         Map<String, String> configs = Map.of("min.insync.replicas", "2");
-        Nodes.create(admin, new NewTopic(TOPIC, Optional.of(1), Optional.of((short) 3)).configs(configs));
-        Nodes.create(admin, new NewTopic(IDLE_TOPIC, Optional.of(6), Optional.of((short) 3)).configs(configs));
+        Topics.create(admin, new NewTopic(TOPIC, Optional.of(1), Optional.of((short) 3)).configs(configs));
+        Topics.create(admin, new NewTopic(IDLE_TOPIC, Optional.of(6), Optional.of((short) 3)).configs(configs));
     }
 
     /** Waits until all replicas are in sync, as an operator does before the next node of a rolling restart. */

@@ -27,7 +27,7 @@ class MixedDeadLettersTest extends OnMixedClusters {
     void aLetterReachesALeaderOfTheOtherKind(int sourceLeader) throws Exception {
         String source = createTopic(Map.of(0, List.of(sourceLeader)), Map.of());
         String target = "dlq." + source;
-        Nodes.create(
+        Topics.create(
                 admin,
                 new NewTopic(target, Map.of(0, List.of(otherThan(sourceLeader), sourceLeader)))
                         .configs(Map.of("errors.deadletterqueue.group.enable", "true")));

@@ -2,8 +2,8 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -41,12 +41,15 @@ class MixedQuorumTest {
     void eachNodeMayLead(String composition, TestReporter reporter) throws Exception {
         List<TargetKind> kinds =
                 Arrays.stream(composition.split(" ")).map(TargetKind::valueOf).toList();
-        try (Nodes nodes = Nodes.start(folder, kinds, Founding.BY_KAFKA, Quorum.DYNAMIC);
-                TopicCreations creations = new TopicCreations(nodes)) {
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kinds(kinds)
+                        .formattedBy(Founding.BY_KAFKA)
+                        .start();
+                TopicCreations creations = new TopicCreations(cluster)) {
             Set<Target> led = new HashSet<>();
             for (int kill = 0; kill < KILLS_MAX && (kill < KILLS || led.size() < kinds.size()); kill++) {
                 creations.awaitMore(5, System.nanoTime());
-                Target leader = nodes.activeController();
+                Target leader = cluster.activeController();
                 led.add(leader);
                 leader.kill();
                 Duration gap = creations.awaitMore(1, System.nanoTime());
@@ -57,9 +60,9 @@ class MixedQuorumTest {
                 leader.start();
                 creations.resume();
             }
-            assertThat(led).as("the nodes that have led").containsAll(nodes.all());
-            nodes.awaitTopics(creations.end());
-            assertThat(KafkaErrors.in(nodes.all())).isEmpty();
+            assertThat(led).as("the nodes that have led").containsAll(cluster.nodes());
+            Topics.awaitKnown(cluster, creations.end());
+            assertThat(KafkaErrors.in(cluster.nodes())).isEmpty();
         }
     }
 }

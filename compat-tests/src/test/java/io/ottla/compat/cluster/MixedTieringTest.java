@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.AivenPlugin;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
-import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,23 +44,19 @@ class MixedTieringTest {
 
     @Test
     void eachLeaderServesAllRecords() throws IOException {
-        List<TargetSettings> settings = new ArrayList<>();
-        for (TargetSettings node : Nodes.replicated(folder)) {
-            settings.add(AivenPlugin.addTo(node, folder).with("min.insync.replicas", "1"));
-        }
-        Path ofKafka = settings.getFirst().workFolder();
-        try (Nodes nodes = Nodes.start(
-                        settings,
-                        node -> (node.workFolder().equals(ofKafka) ? TargetKind.REFERENCE : TargetKind.OTTLA)
-                                .create(node),
-                        Founding.BY_KAFKA,
-                        Quorum.STATIC,
-                        NodeSecurity.NONE);
-                Admin admin = nodes.admin()) {
-            Nodes.create(admin, new NewTopic(PARTITION.topic(), Map.of(0, List.of(KAFKA))).configs(AivenPlugin.TIERED));
-            nodes.awaitTopics(List.of(PARTITION.topic()));
+        try (ProcessCluster cluster = Clusters.replicated(folder)
+                        .kinds(List.of(TargetKind.REFERENCE, TargetKind.OTTLA, TargetKind.OTTLA))
+                        .formattedBy(Founding.BY_KAFKA)
+                        .quorum(Quorum.STATIC)
+                        .configure(this::withPlugin)
+                        .set("min.insync.replicas", "1")
+                        .start();
+                Admin admin = cluster.admin()) {
+            Topics.create(
+                    admin, new NewTopic(PARTITION.topic(), Map.of(0, List.of(KAFKA))).configs(AivenPlugin.TIERED));
+            Topics.awaitKnown(cluster, List.of(PARTITION.topic()));
             for (int next : List.of(2, KAFKA)) {
-                produce(nodes.node(next));
+                produce(cluster.node(next));
                 AivenPlugin.awaitAllRemote(admin, PARTITION);
                 Clients.get(admin.alterPartitionReassignments(
                                 Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(next)))))
@@ -70,8 +67,16 @@ class MixedTieringTest {
                         () -> Clients.get(admin.listPartitionReassignments().reassignments())
                                 .isEmpty());
 
-                assertThat(consume(nodes.node(next))).isEqualTo(sent);
+                assertThat(consume(cluster.node(next))).isEqualTo(sent);
             }
+        }
+    }
+
+    private TargetSettings withPlugin(TargetSettings node) {
+        try {
+            return AivenPlugin.addTo(node, folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
@@ -77,7 +77,7 @@ class MoveTest {
     private final List<NumberReader> readers = new ArrayList<>();
 
     @AutoClose
-    private Nodes nodes;
+    private ProcessCluster cluster;
 
     @AutoClose
     private Admin admin;
@@ -140,14 +140,14 @@ class MoveTest {
     @Test
     void ottlaIsElectedByAnOlderKafkaThatLacksRecords() throws Exception {
         found(ReferenceJvm.KAFKA_3_9, Quorum.STATIC, NodeSecurity.NONE);
-        nodes.restartAs(3, TargetKind.OTTLA::create);
-        nodes.node(1).stop();
-        Nodes.create(admin, new NewTopic("missed", 1, (short) 1));
-        nodes.node(2).kill();
-        nodes.node(3).kill();
+        cluster.restartAs(3, TargetKind.OTTLA::create);
+        cluster.node(1).stop();
+        Topics.create(admin, new NewTopic("missed", 1, (short) 1));
+        cluster.node(2).kill();
+        cluster.node(3).kill();
 
-        nodes.node(3).launch();
-        nodes.node(1).start();
+        cluster.node(3).launch();
+        cluster.node(1).start();
 
         assertThat(Clients.ask(() -> admin.listTopics().names())).contains("missed");
     }
@@ -158,23 +158,26 @@ class MoveTest {
     }
 
     private void found(ReferenceJvm kafka, Quorum quorum, NodeSecurity security) {
-        List<TargetSettings> settings = Nodes.replicated(folder).stream()
-                .map(node -> node.with(kafka)
-                        .with("group.consumer.session.timeout.ms", "45000")
-                        .with("group.share.min.heartbeat.interval.ms", "500")
-                        .with("group.share.heartbeat.interval.ms", "500")
-                        .with("group.streams.min.heartbeat.interval.ms", "500")
-                        .with("group.streams.heartbeat.interval.ms", "500")
-                        .with("group.streams.initial.rebalance.delay.ms", "0")
-                        .with("share.coordinator.state.topic.num.partitions", "3")
-                        .with("broker.heartbeat.interval.ms", "500")
-                        .with("replica.fetch.backoff.ms", "100")
-                        // Each program then starts from a snapshot of the other.
-                        .with("metadata.log.max.record.bytes.between.snapshots", "4096"))
-                .toList();
-        nodes = Nodes.start(settings, TargetKind.REFERENCE::create, Founding.BY_KAFKA, quorum, security);
-        admin = nodes.admin();
-        connection = new HashMap<>(nodes.connection());
+        cluster = Clusters.replicated(folder)
+                .kind(TargetKind.REFERENCE)
+                .formattedBy(Founding.BY_KAFKA)
+                .quorum(quorum)
+                .security(security)
+                .configure(node -> node.with(kafka))
+                .set("group.consumer.session.timeout.ms", "45000")
+                .set("group.share.min.heartbeat.interval.ms", "500")
+                .set("group.share.heartbeat.interval.ms", "500")
+                .set("group.streams.min.heartbeat.interval.ms", "500")
+                .set("group.streams.heartbeat.interval.ms", "500")
+                .set("group.streams.initial.rebalance.delay.ms", "0")
+                .set("share.coordinator.state.topic.num.partitions", "3")
+                .set("broker.heartbeat.interval.ms", "500")
+                .set("replica.fetch.backoff.ms", "100")
+                // Each program then starts from a snapshot of the other.
+                .set("metadata.log.max.record.bytes.between.snapshots", "4096")
+                .start();
+        admin = cluster.admin();
+        connection = new HashMap<>(cluster.connection());
     }
 
     private void addUserOfApplications() {
@@ -207,9 +210,9 @@ class MoveTest {
             all.add(new NumberWorker("app-share", connection));
             all.add(new NumberStream("app-streams", connection, folder.resolve("streams")));
         }
-        all.forEach(reader -> Nodes.create(admin, new NewTopic(reader.group, PARTITIONS, (short) 3)));
-        Nodes.create(admin, topic);
-        nodes.awaitTopics(List.of(TOPIC));
+        all.forEach(reader -> Topics.create(admin, new NewTopic(reader.group, PARTITIONS, (short) 3)));
+        Topics.create(admin, topic);
+        Topics.awaitKnown(cluster, List.of(TOPIC));
         numbers = new NumberedRecords(connection, TOPIC, PARTITIONS, Map.of("linger.ms", 250));
         readers.addAll(all);
         readers.forEach(NumberReader::start);
@@ -219,12 +222,12 @@ class MoveTest {
     private void assertNoObstacle() throws IOException {
         Path client = Files.write(
                 folder.resolve("client.properties"),
-                nodes.connection().entrySet().stream().map(Object::toString).toList());
-        Path server = nodes.node(1).settings().workFolder().resolve("server.properties");
+                cluster.connection().entrySet().stream().map(Object::toString).toList());
+        Path server = cluster.node(1).settings().workFolder().resolve("server.properties");
         List<String> arguments = List.of(
                 "move-check",
                 "--bootstrap-server",
-                nodes.bootstrap(),
+                cluster.bootstrap(),
                 "--command-config=" + client,
                 "--config=" + server);
         ToolResult result = ToolProcess.run(Founding.BY_OTTLA.command(arguments), null, DONE_WITHIN);
@@ -241,8 +244,8 @@ class MoveTest {
     /** Replaces nodes one by one. Each then leads its share of the partitions, and so coordinates groups and transactions. */
     private void replace(TargetKind kind, int... ids) {
         for (int id : ids) {
-            nodes.restartAs(id, kind::create);
-            Nodes.create(admin, new NewTopic("made-with-" + kind + "-" + id, 1, (short) 2));
+            cluster.restartAs(id, kind::create);
+            Topics.create(admin, new NewTopic("made-with-" + kind + "-" + id, 1, (short) 2));
             set(new ConfigResource(ConfigResource.Type.TOPIC, TOPIC), "retention.ms", id + "000000000");
             Await.until(
                     DONE_WITHIN,
@@ -280,8 +283,8 @@ class MoveTest {
         endApplications();
         readers.forEach(reader -> reader.check(written));
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            new Replicas(admin, nodes.all()).awaitEqualLogs(new TopicPartition(TOPIC, partition));
+            new Replicas(admin, cluster.nodes()).awaitEqualLogs(new TopicPartition(TOPIC, partition));
         }
-        assertThat(KafkaErrors.in(nodes.all())).noneMatch(MISUNDERSTANDING.asPredicate());
+        assertThat(KafkaErrors.in(cluster.nodes())).noneMatch(MISUNDERSTANDING.asPredicate());
     }
 }

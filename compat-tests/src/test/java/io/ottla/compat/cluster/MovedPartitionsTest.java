@@ -2,13 +2,11 @@ package io.ottla.compat.cluster;
 
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +31,11 @@ class MovedPartitionsTest {
     @Test
     void acknowledgedRecordsMoveWithTheirPartition() throws Exception {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);
-                Admin admin = nodes.admin()) {
-            Nodes.create(admin, new NewTopic(TOPIC, Map.of(0, List.of(1))));
+        try (ProcessCluster cluster = Clusters.ofThree(folder).kind(kind).start();
+                Admin admin = cluster.admin()) {
+            Topics.create(admin, new NewTopic(TOPIC, Map.of(0, List.of(1))));
             Map<Integer, List<Long>> acknowledged;
-            try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1)) {
+            try (NumberedRecords records = new NumberedRecords(cluster, TOPIC, 1)) {
                 for (List<Integer> brokers : List.of(List.of(2), List.of(3, 1), List.of(1, 2, 3), List.of(3, 2))) {
                     records.awaitNext(0, System.nanoTime());
                     move(admin, brokers);
@@ -45,7 +43,7 @@ class MovedPartitionsTest {
                 records.awaitNext(0, System.nanoTime());
                 acknowledged = records.end();
             }
-            new NumberedLog(nodes, TOPIC, 1).check(acknowledged);
+            new NumberedLog(cluster, TOPIC, 1).check(acknowledged);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.ProcessCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,14 +28,14 @@ final class NumberedLoad {
      * Causes a fault several times under load. Fails if an acknowledged record is lost, doubled or out of order, if
      * committed offsets go back, or if a group cannot read to the end.
      */
-    static void checkDuring(int faults, Nodes nodes, Admin admin, Fault fault) throws Exception {
+    static void checkDuring(int faults, ProcessCluster cluster, Admin admin, Fault fault) throws Exception {
         NewTopic topic = new NewTopic(TOPIC, Optional.of(PARTITIONS), Optional.of((short) 3))
                 .configs(Map.of("min.insync.replicas", "2"));
-        Nodes.create(admin, topic);
-        NumberedLog log = new NumberedLog(nodes, TOPIC, PARTITIONS);
+        Topics.create(admin, topic);
+        NumberedLog log = new NumberedLog(cluster, TOPIC, PARTITIONS);
         Map<Integer, List<Long>> acknowledged;
-        try (ReadingGroups groups = new ReadingGroups(nodes, TOPIC, admin)) {
-            try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, PARTITIONS)) {
+        try (ReadingGroups groups = new ReadingGroups(cluster, TOPIC, admin)) {
+            try (NumberedRecords records = new NumberedRecords(cluster, TOPIC, PARTITIONS)) {
                 for (int number = 0; number < faults; number++) {
                     fault.happen(records, number);
                     groups.checkCommits();

@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 record NumberedLog(Map<String, Object> connection, String topic, int partitions) {
     private static final Duration READ_WITHIN = Duration.ofMinutes(3);
 
-    NumberedLog(Nodes nodes, String topic, int partitions) {
-        this(nodes.connection(), topic, partitions);
+    NumberedLog(ProcessCluster cluster, String topic, int partitions) {
+        this(cluster.connection(), topic, partitions);
     }
 
     /** Checks that each partition has all acknowledged numbers, each number once, and all in order. */

@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,13 +45,13 @@ final class NumberedRecords implements AutoCloseable {
     record Written(int partition, long number) {}
 
     /** Writes with {@link #PATIENT} settings. */
-    NumberedRecords(Nodes nodes, String topic, int partitions) {
-        this(nodes, topic, partitions, PATIENT);
+    NumberedRecords(ProcessCluster cluster, String topic, int partitions) {
+        this(cluster, topic, partitions, PATIENT);
     }
 
     /** Writes with {@code settings} instead of {@link #PATIENT}. An empty map gives Kafka's defaults. */
-    NumberedRecords(Nodes nodes, String topic, int partitions, Map<String, Object> settings) {
-        this(nodes.connection(), topic, partitions, settings);
+    NumberedRecords(ProcessCluster cluster, String topic, int partitions, Map<String, Object> settings) {
+        this(cluster.connection(), topic, partitions, settings);
     }
 
     /**

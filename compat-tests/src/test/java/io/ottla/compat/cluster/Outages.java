@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
 import java.io.IOException;
@@ -30,12 +31,12 @@ final class Outages {
     /** The topics whose partition leaders coordinate groups and transactions. */
     private static final List<String> COORDINATORS = List.of("__consumer_offsets", "__transaction_state");
 
-    private final Nodes nodes;
+    private final ProcessCluster cluster;
     private final TestReporter reporter;
     private final Random random = new Random(Long.getLong("ottla.seed", 1));
 
-    Outages(Nodes nodes, TestReporter reporter) {
-        this.nodes = nodes;
+    Outages(ProcessCluster cluster, TestReporter reporter) {
+        this.cluster = cluster;
         this.reporter = reporter;
     }
 
@@ -52,9 +53,9 @@ final class Outages {
     Runnable begin() throws IOException, InterruptedException {
         int role = random.nextInt(4);
         Target node = switch (role) {
-            case 0 -> nodes.activeController();
+            case 0 -> cluster.activeController();
             case 1, 2 -> leaderIn(COORDINATORS.get(role - 1));
-            default -> nodes.all().get(random.nextInt(3));
+            default -> cluster.nodes().get(random.nextInt(3));
         };
         int fault = random.nextInt(7);
         if (fault < 4) {
@@ -77,7 +78,7 @@ final class Outages {
     private Target leaderIn(String topic) {
         Target[] found = new Target[1];
         int any = random.nextInt(Integer.MAX_VALUE);
-        try (Admin admin = nodes.admin()) {
+        try (Admin admin = cluster.admin()) {
             Await.until(FOUND_WITHIN, () -> "a leader in " + topic, () -> {
                 try {
                     TopicDescription described = admin.describeTopics(List.of(topic))
@@ -88,7 +89,7 @@ final class Outages {
                             .partitions()
                             .get(any % described.partitions().size())
                             .leader();
-                    found[0] = leader == null ? null : nodes.node(leader.id());
+                    found[0] = leader == null ? null : cluster.node(leader.id());
                 } catch (ExecutionException | InterruptedException e) {
                     return false;
                 }

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -16,7 +15,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,11 +43,10 @@ class PausedClusterTest {
 
     @Test
     void theActiveControllerAndTheMembersOfAGroupStay() throws Exception {
-        try (Nodes nodes = Nodes.start(
-                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.DYNAMIC);
-                Admin admin = nodes.admin();
-                KafkaConsumer<byte[], byte[]> consumer = consumer(nodes)) {
-            Nodes.create(admin, new NewTopic("before", 3, (short) 3));
+        try (ProcessCluster cluster = Clusters.ofThree(folder).start();
+                Admin admin = cluster.admin();
+                KafkaConsumer<byte[], byte[]> consumer = consumer(cluster)) {
+            Topics.create(admin, new NewTopic("before", 3, (short) 3));
             consumer.subscribe(List.of("before"));
             Await.until(
                     PATIENCE,
@@ -58,8 +55,8 @@ class PausedClusterTest {
                             && !consumer.assignment().isEmpty());
             long epoch = quorumEpoch(admin);
 
-            pause(nodes.all());
-            Nodes.create(admin, new NewTopic("after", 3, (short) 3));
+            pause(cluster.nodes());
+            Topics.create(admin, new NewTopic("after", 3, (short) 3));
 
             assertThat(Clients.ask(() -> admin.describeConsumerGroups(List.of("group"))
                                     .all())
@@ -103,8 +100,8 @@ class PausedClusterTest {
         return Clients.ask(() -> admin.describeMetadataQuorum().quorumInfo()).leaderEpoch();
     }
 
-    private static KafkaConsumer<byte[], byte[]> consumer(Nodes nodes) {
-        Map<String, Object> settings = new HashMap<>(nodes.connection());
+    private static KafkaConsumer<byte[], byte[]> consumer(ProcessCluster cluster) {
+        Map<String, Object> settings = new HashMap<>(cluster.connection());
         settings.putAll(Map.of("group.id", "group", "session.timeout.ms", 10_000, "heartbeat.interval.ms", 500));
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }

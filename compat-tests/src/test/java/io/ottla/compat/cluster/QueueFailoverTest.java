@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
@@ -42,14 +43,14 @@ class QueueFailoverTest {
 
     @Test
     void noRecordIsLostAndNoConfirmedOneComesAgain(@TempDir Path folder) {
-        try (Nodes nodes = Nodes.startReplicated(folder);
-                Admin admin = nodes.admin();
-                ShareConsumer<String, String> worker = worker(nodes)) {
-            fill(nodes, admin);
+        try (ProcessCluster cluster = Clusters.startReplicated(folder);
+                Admin admin = cluster.admin();
+                ShareConsumer<String, String> worker = worker(cluster)) {
+            fill(cluster, admin);
             worker.subscribe(List.of(NAME));
             int goal = RECORDS / 4;
             workUntil(worker, goal);
-            for (Target node : nodes.all()) {
+            for (Target node : cluster.nodes()) {
                 List<ConsumerRecord<String, String>> held = take(worker);
                 node.kill();
                 accept(worker, held);
@@ -61,23 +62,23 @@ class QueueFailoverTest {
         assertThat(confirmed).hasSizeGreaterThan(RECORDS / 2);
     }
 
-    private static void fill(Nodes nodes, Admin admin) {
+    private static void fill(ProcessCluster cluster, Admin admin) {
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, NAME);
         var earliest =
                 new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
         Clients.ask(() ->
                 admin.incrementalAlterConfigs(Map.of(group, List.of(earliest))).all());
-        Nodes.create(admin, new NewTopic(NAME, 3, (short) 3));
-        nodes.awaitTopics(List.of(NAME));
-        try (Producer<String, String> producer = Clients.producer(nodes.node(1), Map.of())) {
+        Topics.create(admin, new NewTopic(NAME, 3, (short) 3));
+        Topics.awaitKnown(cluster, List.of(NAME));
+        try (Producer<String, String> producer = Clients.producer(cluster.node(1), Map.of())) {
             for (int number = 0; number < RECORDS; number++) {
                 var unused = producer.send(new ProducerRecord<>(NAME, number % 3, null, "job " + number));
             }
         }
     }
 
-    private static ShareConsumer<String, String> worker(Nodes nodes) {
-        Map<String, Object> settings = new HashMap<>(nodes.connection());
+    private static ShareConsumer<String, String> worker(ProcessCluster cluster) {
+        Map<String, Object> settings = new HashMap<>(cluster.connection());
         settings.putAll(Map.of(
                 "group.id",
                 NAME,

@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,11 +29,11 @@ final class ReadingGroups implements AutoCloseable {
     /** The committed offsets that were seen last. */
     private final Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
 
-    ReadingGroups(Nodes nodes, String topic, Admin admin) {
+    ReadingGroups(ProcessCluster cluster, String topic, Admin admin) {
         this.admin = admin;
         GROUPS.forEach((group, protocol) -> {
-            members.add(new GroupMember(nodes.connection(), topic, group, protocol));
-            members.add(new GroupMember(nodes.connection(), topic, group, protocol));
+            members.add(new GroupMember(cluster.connection(), topic, group, protocol));
+            members.add(new GroupMember(cluster.connection(), topic, group, protocol));
         });
     }
 

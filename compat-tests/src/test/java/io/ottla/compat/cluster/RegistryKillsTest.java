@@ -2,12 +2,8 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
-import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.net.URI;
@@ -45,20 +41,18 @@ class RegistryKillsTest {
 
     @Test
     void eachAcknowledgedIdKeepsItsSchema(@TempDir Path folder) {
-        List<TargetSettings> settings = Nodes.replicated(folder).stream()
-                .map(node -> node.with(LISTENER, node.host() + ":" + FreePorts.pick()))
-                .toList();
-        try (Nodes nodes =
-                Nodes.start(settings, TargetKind.OTTLA::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE)) {
-            List<CompletableFuture<Void>> clients = nodes.all().stream()
+        try (ProcessCluster cluster = Clusters.replicated(folder)
+                .configure(node -> node.with(LISTENER, node.host() + ":" + FreePorts.pick()))
+                .start()) {
+            List<CompletableFuture<Void>> clients = cluster.nodes().stream()
                     .map(node -> CompletableFuture.runAsync(() -> register(node), Thread::startVirtualThread))
                     .toList();
             try {
                 for (int kill = 0; kill < KILLS; kill++) {
                     awaitMore();
-                    nodes.node(1 + kill % 3).kill();
+                    cluster.node(1 + kill % 3).kill();
                     awaitMore();
-                    nodes.node(1 + kill % 3).start();
+                    cluster.node(1 + kill % 3).start();
                 }
             } finally {
                 isOver = true;
@@ -66,7 +60,7 @@ class RegistryKillsTest {
             clients.forEach(CompletableFuture::join);
 
             assertThat(idsByName.values()).doesNotHaveDuplicates();
-            for (Target node : nodes.all()) {
+            for (Target node : cluster.nodes()) {
                 Await.until(
                         WITHIN,
                         () -> "the subjects",

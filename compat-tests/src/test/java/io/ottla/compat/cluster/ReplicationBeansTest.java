@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import java.nio.file.Path;
@@ -26,19 +27,22 @@ class ReplicationBeansTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void beansFollowTheReplicas(TargetKind kind, @TempDir Path folder) throws Exception {
-        try (Nodes nodes = Nodes.start(folder, node -> kind.create(withBeans(node)));
-                Admin admin = nodes.admin()) {
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kind(kind)
+                        .configure(this::withBeans)
+                        .start();
+                Admin admin = cluster.admin()) {
             CountedLoad.create(admin, List.of(1, 2, 3));
-            CountedLoad.write(nodes.node(1), 10);
+            CountedLoad.write(cluster.node(1), 10);
             checkCopies();
-            checkQuorum(nodes.idOfActiveController());
+            checkQuorum(cluster.idOfActiveController());
 
-            nodes.node(3).stop();
+            cluster.node(3).stop();
             checkInSync(2);
             follower.await("name=FencedBrokerCount", "Value", 1);
-            CountedLoad.write(nodes.node(1), 10);
+            CountedLoad.write(cluster.node(1), 10);
 
-            nodes.node(3).start();
+            cluster.node(3).start();
             checkInSync(3);
             returning.await("name=ReplicationBytesInPerSec", "Count", BYTES);
             returning.await("name=MaxLag,clientId=Replica", "Value", 0L);
@@ -51,9 +55,7 @@ class ReplicationBeansTest {
     }
 
     private TargetSettings withBeans(TargetSettings node) {
-        return all.get(Integer.parseInt(node.properties().get("node.id")) - 1)
-                .openedBy(node)
-                .with("min.insync.replicas", "2");
+        return all.get(node.nodeId() - 1).openedBy(node).with("min.insync.replicas", "2");
     }
 
     private void checkCopies() {

@@ -2,9 +2,8 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
-import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
@@ -40,20 +39,19 @@ class RollingRestartTest {
     }
 
     private void restartAll(TargetKind kind, TestReporter reporter) throws Exception {
-        try (Nodes nodes = Nodes.start(
-                Nodes.replicated(folder), kind::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE)) {
-            try (Admin admin = nodes.admin()) {
-                Nodes.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 3));
+        try (ProcessCluster cluster = Clusters.replicated(folder).kind(kind).start()) {
+            try (Admin admin = cluster.admin()) {
+                Topics.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 3));
             }
-            nodes.awaitTopics(List.of(TOPIC));
-            try (WatchedWrites writes = new WatchedWrites(nodes.connection(), TOPIC, PARTITIONS)) {
+            Topics.awaitKnown(cluster, List.of(TOPIC));
+            try (WatchedWrites writes = new WatchedWrites(cluster.connection(), TOPIC, PARTITIONS)) {
                 writes.begin();
                 for (int id = 1; id <= 3; id++) {
-                    awaitYes(nodes, id);
-                    nodes.node(id).stop();
-                    nodes.node(id).launch();
+                    awaitYes(cluster, id);
+                    cluster.node(id).stop();
+                    cluster.node(id).launch();
                 }
-                awaitYes(nodes, 1);
+                awaitYes(cluster, 1);
                 writes.end();
 
                 reporter.publishEntry(kind.name(), writes.toString());
@@ -62,9 +60,9 @@ class RollingRestartTest {
         }
     }
 
-    private static void awaitYes(Nodes nodes, int id) {
+    private static void awaitYes(ProcessCluster cluster, int id) {
         List<String> arguments =
-                List.of("status", "--bootstrap-server=" + nodes.bootstrap(), "--may-stop=" + id, "--wait");
+                List.of("status", "--bootstrap-server=" + cluster.bootstrap(), "--may-stop=" + id, "--wait");
         ToolResult result = ToolProcess.run(Founding.BY_OTTLA.command(arguments), null, YES_WITHIN);
         assertThat(result.exitCode()).as(result.toString()).isZero();
     }

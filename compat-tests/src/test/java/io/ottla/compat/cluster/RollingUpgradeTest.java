@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.OttlaProcess;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -57,7 +58,7 @@ class RollingUpgradeTest {
     private Path folder;
 
     @AutoClose
-    private Nodes nodes;
+    private ProcessCluster cluster;
 
     @AutoClose
     private Admin admin;
@@ -87,7 +88,7 @@ class RollingUpgradeTest {
     @Test
     void kafkaTakesOverAllNodesAndGivesOneBack() throws Exception {
         checkDuring(TargetKind.OTTLA::create, () -> {
-            leaveCutFiles(nodes.node(1));
+            leaveCutFiles(cluster.node(1));
             for (int id = 1; id <= 3; id++) {
                 restart(id, TargetKind.REFERENCE::create);
                 assertOnlyKafkasFeatures();
@@ -98,17 +99,16 @@ class RollingUpgradeTest {
     }
 
     private void checkDuring(Function<TargetSettings, Target> first, Steps steps) throws Exception {
-        nodes = Nodes.start(
-                folder,
-                settings -> first.apply(settings.with("log.roll.ms", "500")
-                        .with("log.cleaner.backoff.ms", "500")
-                        .with("log.retention.check.interval.ms", "500")
-                        .with("log.initial.task.delay.ms", "0")
-                        .with("log.segment.delete.delay.ms", "0")
-                        .with(
-                                METRICS_LISTENER,
-                                settings.host() + ":" + FreePorts.pick(1).getFirst())));
-        admin = nodes.admin();
+        cluster = Clusters.ofThree(folder)
+                .program(first)
+                .set("log.roll.ms", "500")
+                .set("log.cleaner.backoff.ms", "500")
+                .set("log.retention.check.interval.ms", "500")
+                .set("log.initial.task.delay.ms", "0")
+                .set("log.segment.delete.delay.ms", "0")
+                .configure(node -> node.with(METRICS_LISTENER, node.host() + ":" + FreePorts.pick()))
+                .start();
+        admin = cluster.admin();
         String topic = NUMBERS.getFirst().topic();
         Map<String, String> compacted = Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0");
         try (NumberedRecords kept = write(topic, PARTITIONS, Map.of("min.insync.replicas", "2"));
@@ -118,32 +118,33 @@ class RollingUpgradeTest {
             awaitSegments();
             steps.take();
             expiring.end();
-            new NumberedLog(nodes, topic, PARTITIONS).check(kept.end());
-            new NumberedLog(nodes, MERGED.topic(), 1).check(merged.end());
+            new NumberedLog(cluster, topic, PARTITIONS).check(kept.end());
+            new NumberedLog(cluster, MERGED.topic(), 1).check(merged.end());
         }
-        NUMBERS.forEach(new Replicas(admin, nodes.all())::awaitEqualLogs);
-        assertNoAlarm(nodes.node(1));
+        NUMBERS.forEach(new Replicas(admin, cluster.nodes())::awaitEqualLogs);
+        assertNoAlarm(cluster.node(1));
     }
 
     private NumberedRecords write(String topic, int partitions, Map<String, String> configs) {
-        Nodes.create(admin, new NewTopic(topic, partitions, (short) 3).configs(configs));
-        return new NumberedRecords(nodes, topic, partitions, Map.of("linger.ms", 100, "delivery.timeout.ms", 300_000));
+        Topics.create(admin, new NewTopic(topic, partitions, (short) 3).configs(configs));
+        return new NumberedRecords(
+                cluster, topic, partitions, Map.of("linger.ms", 100, "delivery.timeout.ms", 300_000));
     }
 
     private void upgrade(int id) throws IOException {
         restart(id, TargetKind.OTTLA::create);
-        assertNoAlarm(nodes.node(id));
+        assertNoAlarm(cluster.node(id));
     }
 
     private void restart(int id, Function<TargetSettings, Target> program) {
-        nodes.restartAs(id, program);
+        cluster.restartAs(id, program);
         awaitSegments();
     }
 
     /** Waits until all replicas are in sync, and have got several more segments. */
     private void awaitSegments() {
         Stream.concat(NUMBERS.stream(), Stream.of(MERGED, EXPIRING))
-                .forEach(new Replicas(admin, nodes.all())::awaitInSync);
+                .forEach(new Replicas(admin, cluster.nodes())::awaitInSync);
         numbers.awaitMore(0, 1_000);
     }
 

@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.compat.tool.ReferenceTool;
@@ -58,21 +59,21 @@ class ShareToolsKillTest {
 
     @Test
     void eachGroupFinishesAllJobs() throws Exception {
-        try (Nodes nodes = Nodes.startReplicated(folder);
-                Admin admin = nodes.admin();
+        try (ProcessCluster cluster = Clusters.startReplicated(folder);
+                Admin admin = cluster.admin();
                 var producer =
-                        new KafkaProducer<>(nodes.connection(), new StringSerializer(), new StringSerializer())) {
-            createQueues(nodes, admin);
-            start(nodes, "console", "consumer.ConsoleShareConsumer", "--group");
+                        new KafkaProducer<>(cluster.connection(), new StringSerializer(), new StringSerializer())) {
+            createQueues(cluster, admin);
+            start(cluster, "console", "consumer.ConsoleShareConsumer", "--group");
             start(
-                    nodes,
+                    cluster,
                     "verifiable",
                     "VerifiableShareConsumer",
                     "--verbose",
                     "--acknowledgement-mode=sync",
                     "--group-id");
             start(
-                    nodes,
+                    cluster,
                     "performance",
                     "ShareConsumerPerformance",
                     "--num-records=1000000",
@@ -80,7 +81,7 @@ class ShareToolsKillTest {
                     "--group");
             send(producer);
             awaitNoLag(admin);
-            for (Target node : nodes.all()) {
+            for (Target node : cluster.nodes()) {
                 send(producer);
                 node.kill();
                 send(producer);
@@ -93,7 +94,7 @@ class ShareToolsKillTest {
             assertThat(jobsOf("verifiable")).containsAll(sent);
             ToolResult described = ReferenceTool.run(
                     TOOLS + "consumer.group.ShareGroupCommand",
-                    List.of("--bootstrap-server", nodes.bootstrap(), "--describe", "--all-groups"));
+                    List.of("--bootstrap-server", cluster.bootstrap(), "--describe", "--all-groups"));
             assertThat(described.lines())
                     .as(described::toString)
                     .filteredOn(line -> line.matches("\\w+ +jobs +\\d +\\d+ +0 *"))
@@ -101,9 +102,9 @@ class ShareToolsKillTest {
         }
     }
 
-    private static void createQueues(Nodes nodes, Admin admin) {
-        Nodes.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 3));
-        nodes.awaitTopics(List.of(TOPIC));
+    private static void createQueues(ProcessCluster cluster, Admin admin) {
+        Topics.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 3));
+        Topics.awaitKnown(cluster, List.of(TOPIC));
         Map<TopicPartition, Long> starts = new HashMap<>();
         IntStream.range(0, PARTITIONS).forEach(partition -> starts.put(new TopicPartition(TOPIC, partition), 0L));
         GROUPS.forEach(group ->
@@ -111,9 +112,9 @@ class ShareToolsKillTest {
     }
 
     /** @param options the last one takes the name of the group */
-    private void start(Nodes nodes, String group, String tool, String... options) throws IOException {
+    private void start(ProcessCluster cluster, String group, String tool, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.addAll(List.of(group, "--topic", TOPIC, "--bootstrap-server", nodes.bootstrap()));
+        arguments.addAll(List.of(group, "--topic", TOPIC, "--bootstrap-server", cluster.bootstrap()));
         tools.add(new ProcessBuilder(ReferenceJvm.QUICK.tool(TOOLS + tool, arguments))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(group).toFile())

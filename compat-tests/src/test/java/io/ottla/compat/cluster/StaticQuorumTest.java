@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,22 +41,22 @@ class StaticQuorumTest {
 
     @Test
     void aLostFolderIsReplacedAndTheVotersBecomeDynamic() throws Exception {
-        try (Nodes nodes = Nodes.start(
-                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.STATIC);
-                Admin admin = nodes.admin()) {
-            Nodes.create(admin, new NewTopic(TOPIC, 1, (short) 3));
+        try (ProcessCluster cluster =
+                        Clusters.ofThree(folder).quorum(Quorum.STATIC).start();
+                Admin admin = cluster.admin()) {
+            Topics.create(admin, new NewTopic(TOPIC, 1, (short) 3));
             Map<Integer, List<Long>> acknowledged;
-            try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1)) {
+            try (NumberedRecords records = new NumberedRecords(cluster, TOPIC, 1)) {
                 records.awaitMore(0, 10);
                 acknowledged = records.end();
             }
 
-            replaceFolder(nodes, admin, nodes.idOfActiveController());
-            new Replicas(admin, nodes.all()).awaitEqualLogs(new TopicPartition(TOPIC, 0));
+            replaceFolder(cluster, admin, cluster.idOfActiveController());
+            new Replicas(admin, cluster.nodes()).awaitEqualLogs(new TopicPartition(TOPIC, 0));
             upgrade(admin);
-            removeActiveController(nodes, admin);
+            removeActiveController(cluster, admin);
 
-            new NumberedLog(nodes, TOPIC, 1).check(acknowledged);
+            new NumberedLog(cluster, TOPIC, 1).check(acknowledged);
         }
     }
 
@@ -64,29 +64,32 @@ class StaticQuorumTest {
     @ValueSource(strings = {"OTTLA", "REFERENCE"})
     void votersOfOttlaAndKafkaBecomeDynamic(TargetKind leading) throws Exception {
         TargetKind other = leading == TargetKind.OTTLA ? TargetKind.REFERENCE : TargetKind.OTTLA;
-        try (Nodes nodes = Nodes.start(folder, List.of(leading, leading, other), Founding.BY_OTTLA, Quorum.STATIC);
-                Admin admin = nodes.admin()) {
-            if (nodes.idOfActiveController() == 3) {
-                nodes.node(3).stop();
+        try (ProcessCluster cluster = Clusters.ofThree(folder)
+                        .kinds(List.of(leading, leading, other))
+                        .quorum(Quorum.STATIC)
+                        .start();
+                Admin admin = cluster.admin()) {
+            if (cluster.idOfActiveController() == 3) {
+                cluster.node(3).stop();
                 awaitOthersCaughtUp(admin, 3);
-                nodes.node(3).start();
+                cluster.node(3).start();
             }
 
             upgrade(admin);
-            assertThat(KafkaErrors.in(nodes.all())).isEmpty();
-            removeActiveController(nodes, admin);
+            assertThat(KafkaErrors.in(cluster.nodes())).isEmpty();
+            removeActiveController(cluster, admin);
 
             // The two voters that remain are of both kinds, and a commit needs both.
-            Nodes.create(admin, new NewTopic(TOPIC, 1, (short) 2));
+            Topics.create(admin, new NewTopic(TOPIC, 1, (short) 2));
         }
     }
 
-    private static void replaceFolder(Nodes nodes, Admin admin, int id) {
-        Target lost = nodes.node(id);
+    private static void replaceFolder(ProcessCluster cluster, Admin admin, int id) {
+        Target lost = cluster.node(id);
         lost.kill();
         TemporaryFolder.delete(lost.dataFolder());
         String clusterId = Clients.ask(() -> admin.describeCluster().clusterId());
-        Founding.BY_OTTLA.format(GrowingCluster.properties(lost), clusterId, List.of("--ignore-formatted"));
+        Founding.BY_OTTLA.format(lost.settings().formatFile(), clusterId, List.of("--ignore-formatted"));
         lost.start();
     }
 
@@ -117,7 +120,7 @@ class StaticQuorumTest {
                 .doesNotContain(Uuid.ZERO_UUID);
     }
 
-    private static void removeActiveController(Nodes nodes, Admin admin) {
+    private static void removeActiveController(ProcessCluster cluster, Admin admin) {
         QuorumInfo before = quorum(admin);
         int id = before.leaderId();
         Uuid directory = before.voters().stream()
@@ -130,7 +133,7 @@ class StaticQuorumTest {
         } catch (VoterNotFoundException e) {
             // Removed by an attempt that got no answer.
         }
-        nodes.node(id).stop();
+        cluster.node(id).stop();
         try {
             Clients.ask(() -> admin.unregisterController(id).all());
         } catch (ControllerIdNotRegisteredException e) {

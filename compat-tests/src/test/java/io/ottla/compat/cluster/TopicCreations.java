@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ final class TopicCreations implements AutoCloseable {
     private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(2);
     private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
-    private final Nodes nodes;
+    private final ProcessCluster cluster;
     private final AtomicBoolean isEnding = new AtomicBoolean();
     /** The names of the acknowledged topics. The key is the {@link System#nanoTime} of the answer. */
     private final NavigableMap<Long, String> acknowledged = new ConcurrentSkipListMap<>();
@@ -28,13 +29,13 @@ final class TopicCreations implements AutoCloseable {
     private final AtomicBoolean isPaused = new AtomicBoolean();
     private final Thread thread = new Thread(this::run, "topic-creations");
 
-    TopicCreations(Nodes nodes) {
-        this.nodes = nodes;
+    TopicCreations(ProcessCluster cluster) {
+        this.cluster = cluster;
         thread.start();
     }
 
     private void run() {
-        try (Admin admin = nodes.admin()) {
+        try (Admin admin = cluster.admin()) {
             for (int number = 0; !isEnding.get(); number++) {
                 Await.until(PAUSE_MAX, () -> "the end of the pause", () -> !isPaused.get());
                 String name = "topic-" + number;

@@ -3,12 +3,10 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders.Quorum;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -65,9 +63,9 @@ class TransactionsTest {
 
     @Test
     void transactionsEndOnAllBrokers() throws Exception {
-        try (Nodes nodes =
-                Nodes.start(folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.STATIC)) {
-            Target node = nodes.node(1);
+        try (ProcessCluster cluster =
+                Clusters.ofThree(folder).quorum(Quorum.STATIC).start()) {
+            Target node = cluster.node(1);
             Clients.createTopic(node, TOPIC, PARTITIONS, Map.of());
             for (int id = 0; id < PRODUCERS; id++) {
                 write(node, id);
