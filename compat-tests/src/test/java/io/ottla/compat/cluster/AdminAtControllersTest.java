@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -61,11 +62,10 @@ class AdminAtControllersTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void aControllerWithoutAVoteIsAdministeredAndUnregistered(TargetKind kind) {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, kind, Map.of(), 2)) {
-            Target standby = cluster.joinController(kind);
-            try (Admin admin = Admin.create(Map.of(
-                    "bootstrap.controllers",
-                    GrowingCluster.controller(cluster.nodes().getFirst().settings())))) {
+        try (ProcessCluster cluster = Clusters.growing(folder, kind, 2).start()) {
+            Target standby = cluster.join(kind);
+            try (Admin admin = Admin.create(
+                    Map.of("bootstrap.controllers", cluster.node(1).settings().controllerAddress()))) {
                 setRootLevel(admin, 1, "ERROR");
                 awaitControllers(admin, List.of(1, 2));
                 setRootLevel(admin, 2, "WARN");

@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.tool.ReferenceTool;
@@ -48,10 +49,10 @@ class ChangedVotersTest {
     @ParameterizedTest
     @MethodSource("pairs")
     void eachControllerIsAddedAndRemoved(TargetKind first, TargetKind third) throws IOException {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, first, Map.of(), 3)) {
+        try (ProcessCluster cluster = Clusters.growing(folder, first, 3).start()) {
             createTopics(cluster);
             for (TargetKind kind : List.of(first, third)) {
-                Target joined = cluster.joinController(kind);
+                Target joined = cluster.join(kind);
                 add(cluster, joined);
             }
             Target one = removeLeader(cluster);
@@ -68,7 +69,7 @@ class ChangedVotersTest {
         }
     }
 
-    private void add(GrowingCluster cluster, Target node) {
+    private void add(ProcessCluster cluster, Target node) {
         int id = cluster.nodes().indexOf(node) + 1;
         Await.until(
                 CHANGED_WITHIN,
@@ -78,12 +79,12 @@ class ChangedVotersTest {
                 cluster,
                 voters -> voters.containsKey(id),
                 "--command-config",
-                GrowingCluster.properties(node).toString(),
+                node.settings().formatFile().toString(),
                 "add-controller");
         createTopics(cluster);
     }
 
-    private Target removeLeader(GrowingCluster cluster) {
+    private Target removeLeader(ProcessCluster cluster) {
         int id = quorum(cluster).leaderId();
         String directory = voters(cluster).get(id);
         change(
@@ -102,7 +103,7 @@ class ChangedVotersTest {
      * Runs the tool until the voters are as expected. The first try may be refused, for example while an earlier change
      * is under way.
      */
-    private static void change(GrowingCluster cluster, Predicate<Map<Integer, String>> expected, String... arguments) {
+    private static void change(ProcessCluster cluster, Predicate<Map<Integer, String>> expected, String... arguments) {
         List<String> all = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         all.addAll(List.of(arguments));
         AtomicReference<ToolResult> last = new AtomicReference<>();
@@ -113,7 +114,7 @@ class ChangedVotersTest {
     }
 
     /** Creates a topic through each node, whether it is a voter or not. */
-    private void createTopics(GrowingCluster cluster) {
+    private void createTopics(ProcessCluster cluster) {
         for (Target node : cluster.nodes()) {
             String topic = "topic-" + topics.size();
             Clients.createTopic(node, topic, 1, Map.of());
@@ -122,14 +123,14 @@ class ChangedVotersTest {
     }
 
     /** The id of each voter's folder, by node id. */
-    private static Map<Integer, String> voters(GrowingCluster cluster) {
+    private static Map<Integer, String> voters(ProcessCluster cluster) {
         return quorum(cluster).voters().stream()
                 .collect(Collectors.toMap(
                         ReplicaState::replicaId,
                         voter -> voter.replicaDirectoryId().toString()));
     }
 
-    private static QuorumInfo quorum(GrowingCluster cluster) {
+    private static QuorumInfo quorum(ProcessCluster cluster) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             return Clients.ask(() -> admin.describeMetadataQuorum().quorumInfo());
         }

@@ -4,6 +4,8 @@ import io.ottla.compat.OwnTarget;
 import io.ottla.compat.process.ClusterBuilder;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import java.nio.file.Path;
 
@@ -34,5 +36,20 @@ final class Clusters {
         return replicated(folder)
                 .kind(OwnTarget.kinds().findFirst().orElseThrow())
                 .start();
+    }
+
+    /**
+     * One node, which is the only voter. Further nodes can {@linkplain ProcessCluster#join join}. No node sets
+     * {@code advertised.listeners}.
+     *
+     * @param controllers how many of the first nodes will be controllers
+     */
+    static ClusterBuilder growing(Path folder, TargetKind first, int controllers) {
+        return ProcessCluster.in(folder)
+                .size(1)
+                .kind(first)
+                .controllers(controllers)
+                .quorum(Quorum.STANDALONE)
+                .configure(node -> node.without("advertised.listeners"));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.tool.ToolProcess;
@@ -51,7 +52,7 @@ class GrowAndShrinkTest {
     private Path folder;
 
     @AutoClose
-    private GrowingCluster cluster;
+    private ProcessCluster cluster;
 
     @AutoClose
     private Admin admin;
@@ -59,7 +60,7 @@ class GrowAndShrinkTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void clientsNoticeNothing(TargetKind kind) throws Exception {
-        cluster = GrowingCluster.found(folder, kind, SETTINGS, 1);
+        cluster = Clusters.growing(folder, kind, 1).set(SETTINGS).start();
         Map<String, Object> connection = cluster.connection();
         admin = Admin.create(connection);
         Topics.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 1));
@@ -86,8 +87,8 @@ class GrowAndShrinkTest {
     }
 
     private void growToThree(TargetKind kind) {
-        cluster.joinBroker(kind);
-        cluster.joinBroker(kind);
+        cluster.join(kind);
+        cluster.join(kind);
         awaitBrokers(3);
         run(0, "balance", "--replicas=3", "--apply");
         awaitReplicas(Map.of(1, 12L, 2, 12L, 3, 12L));
@@ -95,7 +96,7 @@ class GrowAndShrinkTest {
     }
 
     private Target growToFour(TargetKind kind) throws IOException, InterruptedException {
-        Target fourth = cluster.joinBroker(kind);
+        Target fourth = cluster.join(kind);
         awaitBrokers(4);
         assertThat(run(0, "balance")).contains("Replicas to copy: 9,");
         assertThat(replicas()).doesNotContainKey(4);

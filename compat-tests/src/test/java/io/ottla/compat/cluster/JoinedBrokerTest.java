@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OwnTarget;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
@@ -48,10 +49,10 @@ class JoinedBrokerTest {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("pairs")
     void followsTheLog(TargetKind first, TargetKind second) throws IOException {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, first, Map.of(), 1)) {
+        try (ProcessCluster cluster = Clusters.growing(folder, first, 1).start()) {
             Target controller = cluster.nodes().getFirst();
             new MetadataChanges(controller).make("before", List.of(1));
-            Target joined = cluster.joinBroker(second);
+            Target joined = cluster.join(second);
             new MetadataChanges(controller).make("by-the-controller", List.of(1, 2));
             new MetadataChanges(joined).make("by-the-broker", List.of(1, 2));
 
@@ -64,14 +65,15 @@ class JoinedBrokerTest {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("pairs")
     void beginsWithASnapshot(TargetKind first, TargetKind second) throws IOException {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, first, MANY_SNAPSHOTS, 1)) {
+        try (ProcessCluster cluster =
+                Clusters.growing(folder, first, 1).set(MANY_SNAPSHOTS).start()) {
             Target controller = cluster.nodes().getFirst();
             new MetadataChanges(controller).make("before", List.of(1));
             Await.until(
                     SNAPSHOT_WITHIN,
                     () -> "a snapshot",
                     () -> !snapshots(controller).isEmpty());
-            Target joined = cluster.joinBroker(second);
+            Target joined = cluster.join(second);
             new MetadataChanges(joined).make("by-the-broker", List.of(1, 2));
 
             ToldToClients.awaitEqual(controller, joined, List.of("before", "by-the-broker"));
@@ -84,9 +86,10 @@ class JoinedBrokerTest {
     @MethodSource("pairs")
     @Tag("long")
     void aBrokerThatIsFarBehindTakesASnapshot(TargetKind first, TargetKind second) throws IOException {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, first, SHORT_LOG, 1)) {
+        try (ProcessCluster cluster =
+                Clusters.growing(folder, first, 1).set(SHORT_LOG).start()) {
             Target controller = cluster.nodes().getFirst();
-            Target joined = cluster.joinBroker(second);
+            Target joined = cluster.join(second);
             new MetadataChanges(joined).make("before", List.of(1, 2));
             ToldToClients.awaitEqual(controller, joined, List.of("before"));
             joined.stop();

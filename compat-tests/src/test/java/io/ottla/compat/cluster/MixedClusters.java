@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.TemporaryFolder;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ final class MixedClusters implements ArgumentsProvider {
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
         ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
         return OwnTarget.kinds().map(controller -> {
-            GrowingCluster cluster = store.computeIfAbsent(controller, MixedClusters::start, Shared.class)
+            ProcessCluster cluster = store.computeIfAbsent(controller, MixedClusters::start, Shared.class)
                     .cluster();
             return Arguments.of(Named.of("controller " + controller, cluster));
         });
@@ -44,9 +45,15 @@ final class MixedClusters implements ArgumentsProvider {
     private static Shared start(TargetKind controller) {
         try {
             Path folder = Files.createTempDirectory("ottla-mixed");
-            GrowingCluster cluster = GrowingCluster.found(folder, controller, SETTINGS, 1);
-            cluster.joinBroker(TargetKind.REFERENCE);
-            cluster.joinBroker(TargetKind.OTTLA);
+            ProcessCluster cluster =
+                    Clusters.growing(folder, controller, 1).set(SETTINGS).start();
+            try {
+                cluster.join(TargetKind.REFERENCE);
+                cluster.join(TargetKind.OTTLA);
+            } catch (RuntimeException | Error e) {
+                cluster.close();
+                throw e;
+            }
             return new Shared(cluster, folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -54,7 +61,7 @@ final class MixedClusters implements ArgumentsProvider {
     }
 
     /** Closed by JUnit when all tests have run. */
-    private record Shared(GrowingCluster cluster, Path folder) implements AutoCloseable {
+    private record Shared(ProcessCluster cluster, Path folder) implements AutoCloseable {
         @Override
         public void close() {
             cluster.close();

@@ -55,7 +55,7 @@ final class NumberedRecords implements AutoCloseable {
     }
 
     /**
-     * Writes to any cluster, for example a {@link GrowingCluster}.
+     * Writes to the cluster that these client settings name.
      *
      * @param connection the settings by which a client connects to the cluster
      */

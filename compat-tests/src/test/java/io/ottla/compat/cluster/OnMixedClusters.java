@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import java.io.IOException;
 import java.util.List;
@@ -33,7 +34,7 @@ abstract class OnMixedClusters {
     private static final AtomicInteger COUNTER = new AtomicInteger();
 
     @Parameter
-    GrowingCluster cluster;
+    ProcessCluster cluster;
 
     Admin admin;
     Replicas replicas;
@@ -55,7 +56,7 @@ abstract class OnMixedClusters {
     }
 
     Target node(int id) {
-        return cluster.nodes().get(id - 1);
+        return cluster.node(id);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ class SoleReplicaTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void leadsOnANewDisk(TargetKind controller) throws Exception {
-        try (GrowingCluster cluster = GrowingCluster.found(folder, controller, Map.of(), 1)) {
-            Target broker = cluster.joinBroker(TargetKind.OTTLA);
+        try (ProcessCluster cluster = Clusters.growing(folder, controller, 1).start()) {
+            Target broker = cluster.join(TargetKind.OTTLA);
             try (Admin admin = Admin.create(cluster.connection())) {
                 admin.createTopics(List.of(new NewTopic("alone", Map.of(0, List.of(2)))))
                         .all()
@@ -36,14 +37,16 @@ class SoleReplicaTest {
             }
             assertThat(send(cluster)).isZero();
 
-            cluster.replaceDisk(broker);
+            broker.stop();
+            cluster.replaceDisk(2);
+            broker.start();
 
             assertThat(send(cluster)).isZero();
         }
     }
 
     /** Sends a record, and returns its offset. */
-    private static long send(GrowingCluster cluster) throws Exception {
+    private static long send(ProcessCluster cluster) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "acks", "all");
         try (Producer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
