@@ -22,10 +22,7 @@ final class NamesWithoutCase {
 
     /** Returns false if this machine cannot mount such a file system. */
     static boolean prepare(ThreeNodes nodes) throws IOException {
-        Optional<SmallDisk> disk = SmallDisk.mountIgnoringCase(
-                Files.createDirectories(nodes.node(1).settings().workFolder()), ThreeNodes.DISK_BYTES);
-        disk.ifPresent(nodes::add);
-        return disk.isPresent();
+        return nodes.cluster().mountSpareDisk(1, node -> SmallDisk.mountIgnoringCase(node, ThreeNodes.DISK_BYTES));
     }
 
     /** The second topic is first created while the node is away, and then again while it runs. */

@@ -1,7 +1,7 @@
 package io.ottla.compat.accidents;
 
-import io.ottla.compat.process.Founders;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -33,7 +33,10 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
-/** A cluster of three processes, each a broker and a controller with a replica of every partition. Writes need two in-sync replicas. For use by one thread. */
+/**
+ * The scene of an accident: three nodes that each have a replica of every partition, the clients that use them, and the
+ * checks of their repair. Writes need two in-sync replicas. For use by one thread.
+ */
 public final class ThreeNodes implements AutoCloseable {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     static final long DISK_BYTES = 256 << 20;
@@ -51,9 +54,7 @@ public final class ThreeNodes implements AutoCloseable {
 
     private final Path folder;
     private final Patience patience;
-    private final Founders founders;
-    private final List<Target> nodes = new ArrayList<>();
-    private final List<SmallDisk> disks = new ArrayList<>();
+    private final ProcessCluster cluster;
     private final List<Firewall> firewalls = new ArrayList<>();
 
     /** The nodes that were started, and not stopped or killed since. */
@@ -68,11 +69,12 @@ public final class ThreeNodes implements AutoCloseable {
     public ThreeNodes(TargetKind kind, Path folder, Duration patience) {
         this.folder = folder;
         this.patience = new Patience(patience);
-        List<TargetSettings> plain =
-                IDS.stream().map(id -> settings(folder, id)).toList();
-        founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, List.of());
-        plain.forEach(node -> nodes.add(kind.create(founders.withAddresses(node, "PLAINTEXT"))));
-        String bootstrap = nodes.stream().map(Target::bootstrap).collect(Collectors.joining(","));
+        cluster = ProcessCluster.in(folder)
+                .kind(kind)
+                .formattedBy(Founding.BY_OTTLA)
+                .set(REPLICATED)
+                .create();
+        String bootstrap = cluster.bootstrap();
         admin = Admin.create(Map.of(
                 "bootstrap.servers",
                 bootstrap,
@@ -96,38 +98,19 @@ public final class ThreeNodes implements AutoCloseable {
         return operator;
     }
 
-    private static TargetSettings settings(Path folder, int id) {
-        TargetSettings settings =
-                TargetSettings.in(folder.resolve("node-" + id)).with("node.id", Integer.toString(id));
-        for (Map.Entry<String, String> property : REPLICATED.entrySet()) {
-            settings = settings.with(property.getKey(), property.getValue());
-        }
-        return settings;
-    }
-
     /** Replaces the settings of a node that does not run. Its ports must stay. */
     void configure(int id, TargetSettings settings) {
-        nodes.set(id - 1, node(id).kind().create(settings));
+        cluster.configure(id, settings);
     }
 
     /** Gives each node a volume of its own. Returns false if this machine forbids that. */
     boolean mountDisks() throws IOException {
-        for (Target node : nodes) {
-            Optional<SmallDisk> disk =
-                    SmallDisk.mount(Files.createDirectories(node.settings().workFolder()), DISK_BYTES);
-            if (disk.isEmpty()) {
-                return false;
-            }
-            disks.add(disk.get());
-            Files.createSymbolicLink(
-                    node.dataFolder(), Files.createDirectory(disk.get().folder().resolve("data")));
-        }
-        return true;
+        return cluster.mountDisks(node -> SmallDisk.mount(node, DISK_BYTES));
     }
 
     /** Founds the cluster, and writes 100 records to each partition. */
     void found() throws InterruptedException {
-        nodes.forEach(node -> founders.format(node.settings()));
+        cluster.format();
         start(1, 2, 3);
         NewTopic topic = new NewTopic(Numbers.TOPIC, Map.of(0, IDS, 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
                 .configs(Map.of("segment.bytes", "1048576"));
@@ -145,15 +128,14 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** Starts nodes without waiting for them. */
     void launch(int... ids) {
-        for (int id : ids) {
-            started.add(id);
-            node(id).launch();
-        }
+        List<Integer> launched = IntStream.of(ids).boxed().toList();
+        started.addAll(launched);
+        cluster.launch(launched);
     }
 
     void start(int... ids) {
         launch(ids);
-        started.forEach(id -> node(id).awaitReady());
+        cluster.awaitReady(started);
     }
 
     /** Stops nodes by SIGTERM, one after the other. */
@@ -166,15 +148,9 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** Kills nodes by SIGKILL, all at once. */
     void kill(int... ids) {
-        IntStream.of(ids)
-                .mapToObj(id -> ProcessHandle.of(node(id).pid()))
-                .flatMap(Optional::stream)
-                .toList()
-                .forEach(ProcessHandle::destroyForcibly);
-        for (int id : ids) {
-            started.remove(id);
-            node(id).kill();
-        }
+        List<Integer> killed = IntStream.of(ids).boxed().toList();
+        started.removeAll(killed);
+        cluster.kill(killed);
     }
 
     /** The nodes that were stopped or killed, and not started since. */
@@ -191,7 +167,7 @@ public final class ThreeNodes implements AutoCloseable {
     void formatAgain(int... ids) throws IOException {
         for (int id : ids) {
             lose(node(id).dataFolder());
-            founders.format(node(id).settings());
+            cluster.format(id);
         }
     }
 
@@ -266,17 +242,17 @@ public final class ThreeNodes implements AutoCloseable {
         return log(id, Numbers.PARTITIONS.get(partition));
     }
 
+    /** For disks and clocks. Start and stop nodes by this class, which has to know the nodes that should be in sync. */
+    ProcessCluster cluster() {
+        return cluster;
+    }
+
     Target node(int id) {
-        return nodes.get(id - 1);
+        return cluster.node(id);
     }
 
     SmallDisk disk(int id) {
-        return disks.get(id - 1);
-    }
-
-    /** Takes the disk of the next node, and closes it with the cluster. */
-    void add(SmallDisk disk) {
-        disks.add(disk);
+        return cluster.disk(id);
     }
 
     /** Takes the firewall of the next node, and closes it with the cluster. */
@@ -312,8 +288,7 @@ public final class ThreeNodes implements AutoCloseable {
     public void close() {
         numbers.close();
         admin.close(Duration.ZERO);
-        nodes.forEach(Target::close);
-        disks.forEach(SmallDisk::close);
+        cluster.close();
         firewalls.forEach(Firewall::close);
     }
 }

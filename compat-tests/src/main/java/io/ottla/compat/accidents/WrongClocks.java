@@ -1,6 +1,5 @@
 package io.ottla.compat.accidents;
 
-import io.ottla.compat.process.FakeClock;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
@@ -20,13 +19,14 @@ final class WrongClocks {
 
     /** Gives each node a clock that can be set. Returns false if libfaketime is missing. */
     static boolean prepare(ThreeNodes nodes) throws IOException {
-        if (!FakeClock.isInstalled()) {
+        if (!nodes.cluster().fakeClocks()) {
             return false;
         }
         for (int id = 1; id <= 3; id++) {
             nodes.configure(
                     id,
-                    FakeClock.prepare(nodes.node(id).settings())
+                    nodes.node(id)
+                            .settings()
                             .with("log.initial.task.delay.ms", "0")
                             .with("log.retention.check.interval.ms", "1000"));
         }
@@ -34,17 +34,14 @@ final class WrongClocks {
     }
 
     static Optional<Duration> jump(ThreeNodes nodes, int id) throws Exception {
-        removeSharedMemory(nodes);
-        FakeClock.set(nodes.node(id).settings(), AHEAD);
+        nodes.cluster().setClock(id, AHEAD);
         return writeAndCorrect(nodes, id);
     }
 
     static Optional<Duration> atStart(ThreeNodes nodes) throws Exception {
-        removeSharedMemory(nodes);
         nodes.stop(1);
-        FakeClock.set(nodes.node(1).settings(), AHEAD);
+        nodes.cluster().setClock(1, AHEAD);
         nodes.start(1);
-        removeSharedMemory(nodes);
         Optional<Duration> pause = writeAndCorrect(nodes, 1);
         nodes.awaitInSync();
         // The node has only followed since its start. Consumers see its logs once it leads.
@@ -56,7 +53,7 @@ final class WrongClocks {
         Optional<Duration> pause = nodes.numbers().longestTimeToWrite(LASTS);
         awaitLine(nodes, id, "This broker's clock is 365 days ahead");
         nodes.operator().finds("clock-wrong", id);
-        FakeClock.set(nodes.node(id).settings(), Duration.ZERO);
+        nodes.cluster().setClock(id, Duration.ZERO);
         awaitLine(nodes, id, "This broker trusts its clock again");
         return pause;
     }
@@ -66,12 +63,6 @@ final class WrongClocks {
         Target node = nodes.node(id);
         if (node.kind() == TargetKind.OTTLA) {
             nodes.patience().await(line, () -> Files.readString(node.logFile()).contains(line));
-        }
-    }
-
-    private static void removeSharedMemory(ThreeNodes nodes) throws IOException {
-        for (int id = 1; id <= 3; id++) {
-            FakeClock.removeSharedMemory(nodes.node(id).pid());
         }
     }
 }

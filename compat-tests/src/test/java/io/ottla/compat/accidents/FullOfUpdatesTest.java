@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -44,16 +41,9 @@ class FullOfUpdatesTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void theAdviceOfStatusLetsCompactionFreeThem() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofSeconds(100))) {
+            assumeTrue(nodes.cluster().mountDisks(node -> SmallDisk.mount(node, 2L * ROOM_BYTES)), SmallDisk.MISSING);
             for (int id = 1; id <= 3; id++) {
-                TargetSettings settings = nodes.node(id).settings();
-                Optional<SmallDisk> disk =
-                        SmallDisk.mount(Files.createDirectories(settings.workFolder()), 2L * ROOM_BYTES);
-                assumeTrue(disk.isPresent(), SmallDisk.MISSING);
-                nodes.add(disk.get());
-                Files.createSymbolicLink(
-                        settings.dataFolder(),
-                        Files.createDirectory(disk.get().folder().resolve("data")));
-                nodes.configure(id, settings.with("log.cleaner.backoff.ms", "2000"));
+                nodes.configure(id, nodes.node(id).settings().with("log.cleaner.backoff.ms", "2000"));
             }
             nodes.found();
             NewTopic topic =

@@ -96,7 +96,7 @@ class MisconfiguredNodeTest {
                 .orElseThrow();
         nodes.stop(id);
         nodes.lose(data);
-        Path settings = nodes.node(id).settings().workFolder().resolve("format.properties");
+        Path settings = nodes.node(id).settings().formatFile();
         Founding.BY_OTTLA.format(settings, clusterId, List.of("--standalone"));
         nodes.start(id);
     }

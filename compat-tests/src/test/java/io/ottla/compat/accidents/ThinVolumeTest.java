@@ -3,6 +3,7 @@ package io.ottla.compat.accidents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Guarantee;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -82,17 +82,16 @@ class ThinVolumeTest {
 
     /** @param hasSecondDisk true for a sound disk with the metadata log, so that the nodes keep running */
     private static void found(ThreeNodes nodes, String journalBytes, boolean hasSecondDisk) throws Exception {
+        ProcessCluster.Mount thinVolume = node -> SmallDisk.mountThin(node, 96 << 20);
         for (int id : ALL) {
             TargetSettings settings = nodes.node(id).settings();
-            Optional<SmallDisk> disk = SmallDisk.mountThin(Files.createDirectories(settings.workFolder()), 96 << 20);
-            assumeTrue(disk.isPresent(), SmallDisk.MISSING);
-            nodes.add(disk.get());
-            Path thin = Files.createDirectory(disk.get().folder().resolve("data"));
             if (hasSecondDisk) {
+                assumeTrue(nodes.cluster().mountSpareDisk(id, thinVolume), SmallDisk.MISSING);
+                Path thin = Files.createDirectory(nodes.disk(id).folder().resolve("data"));
                 settings = settings.with("log.dirs", thin + "," + settings.dataFolder())
                         .with("metadata.log.dir", settings.dataFolder().toString());
             } else {
-                Files.createSymbolicLink(settings.dataFolder(), thin);
+                assumeTrue(nodes.cluster().mountDisk(id, thinVolume), SmallDisk.MISSING);
             }
             nodes.configure(
                     id,
