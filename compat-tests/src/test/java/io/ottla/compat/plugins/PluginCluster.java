@@ -1,53 +1,57 @@
 package io.ottla.compat.plugins;
 
-import io.ottla.compat.process.Founders;
 import io.ottla.compat.process.Founding;
-import io.ottla.compat.process.Target;
+import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** For tests: three nodes with logins on both listeners, and with some jars on their class paths. */
-record PluginCluster(List<Target> nodes) implements AutoCloseable {
+record PluginCluster(ProcessCluster processes) implements AutoCloseable {
     static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
+
+    /** The mechanisms are not set here, since they need the plug-ins, which the format tool lacks. */
+    private static final NodeSecurity LOGINS = new NodeSecurity(
+            "OUT",
+            Map.of(
+                    "listener.security.protocol.map", "OUT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+                    "inter.broker.listener.name", "OUT"),
+            Map.of(),
+            List.of());
 
     static PluginCluster start(TargetKind kind, Path folder, List<Path> jars, Map<String, String> keys)
             throws IOException {
-        List<TargetSettings> all = Stream.of("1", "2", "3")
-                .map(id -> TargetSettings.in(folder.resolve(id))
-                        .withQuickGroups()
-                        .with("node.id", id)
-                        .with("listener.security.protocol.map", "OUT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
-                        .with("inter.broker.listener.name", "OUT"))
-                .toList();
-        Founders founders = new Founders(all, Founding.BY_OTTLA, Founders.Quorum.STATIC, List.of());
-        PluginCluster cluster = new PluginCluster(new ArrayList<>());
-        for (TargetSettings each : all) {
-            TargetSettings settings = founders.withAddresses(each, "OUT");
-            founders.format(settings);
-            for (Path jar : jars) {
-                Files.copy(jar, Files.createDirectories(settings.pluginFolder()).resolve(jar.getFileName()));
-            }
-            for (Map.Entry<String, String> key : keys.entrySet()) {
-                settings = settings.with(key.getKey(), key.getValue());
-            }
-            cluster.nodes.add(kind.create(settings));
-        }
+        ProcessCluster cluster = ProcessCluster.in(folder)
+                .kind(kind)
+                .formattedBy(Founding.BY_OTTLA)
+                .quorum(Quorum.STATIC)
+                .security(LOGINS)
+                .configure(TargetSettings::withQuickGroups)
+                .create();
         try {
-            cluster.nodes.forEach(Target::launch);
-            cluster.nodes.forEach(Target::awaitReady);
-        } catch (AssertionError e) {
+            cluster.format();
+            for (int id : cluster.ids()) {
+                TargetSettings settings = cluster.node(id).settings();
+                for (Path jar : jars) {
+                    Files.copy(
+                            jar,
+                            Files.createDirectories(settings.pluginFolder()).resolve(jar.getFileName()));
+                }
+                cluster.configure(id, settings.with(keys));
+            }
+            cluster.start();
+            return new PluginCluster(cluster);
+        } catch (IOException | RuntimeException | Error e) {
             cluster.close();
             throw e;
         }
-        return cluster;
     }
 
     /** The keys by which nodes and clients log in with tokens. */
@@ -68,7 +72,7 @@ record PluginCluster(List<Target> nodes) implements AutoCloseable {
     Map<String, Object> client(String mechanism, String jaas) {
         return new HashMap<>(Map.of(
                 "bootstrap.servers",
-                nodes.getFirst().bootstrap(),
+                processes.node(1).bootstrap(),
                 "security.protocol",
                 "SASL_PLAINTEXT",
                 "sasl.mechanism",
@@ -79,6 +83,6 @@ record PluginCluster(List<Target> nodes) implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(Target::close);
+        processes.close();
     }
 }
