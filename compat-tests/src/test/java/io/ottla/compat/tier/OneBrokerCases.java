@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.SeaweedFs;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OneBrokerCases {
     @Test
     void aBrokerServesWithoutItsStoreAndUploadsOnceItIsThere(@TempDir Path folder) throws Exception {
-        try (Target broker = TargetKind.OTTLA.create(BucketNodes.withBucket(folder.resolve("broker")))) {
+        try (Target broker =
+                TargetKind.OTTLA.create(BucketNodes.withBucket(TargetSettings.in(folder.resolve("broker"))))) {
             broker.start();
             Ledger ledger = new Ledger(broker, 1 << 20);
             ledger.write(broker, 10, () -> {});

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
@@ -48,31 +49,32 @@ class ThreeNodeCases {
     void committedRecordsOutliveKillsAnOutageAndTheDisks() throws Exception {
         try (SeaweedFs store = SeaweedFs.start(folder.resolve("store"))) {
             Map<TopicPartition, Long> uploaded;
-            BucketNodes old = BucketNodes.found(folder.resolve("old"));
+            ProcessCluster old = BucketNodes.found(folder.resolve("old"));
             try (old) {
-                ledger = new Ledger(old.first(), SEGMENT_BYTES);
+                ledger = new Ledger(old.node(1), SEGMENT_BYTES);
                 writeThroughKills(old);
-                commitOffsets(old.first());
-                writeThroughOutage(old.first(), store);
-                ledger.write(old.first(), PHASE_MEGABYTES, () -> {});
+                commitOffsets(old.node(1));
+                writeThroughOutage(old.node(1), store);
+                ledger.write(old.node(1), PHASE_MEGABYTES, () -> {});
 
-                old.all().forEach(ledger::awaitSmallDisk);
-                ledger.checkFrom(old.first(), 0);
-                uploaded = Ledger.offsets(old.first(), OffsetSpec.latestTiered());
+                old.nodes().forEach(ledger::awaitSmallDisk);
+                ledger.checkFrom(old.node(1), 0);
+                uploaded = Ledger.offsets(old.node(1), OffsetSpec.latestTiered());
             }
-            old.all().forEach(node -> run(List.of("rm", "-r", node.dataFolder().toString())));
+            old.nodes()
+                    .forEach(node -> run(List.of("rm", "-r", node.dataFolder().toString())));
 
-            try (BucketNodes next = BucketNodes.found(folder.resolve("new"))) {
-                restore(next.first(), uploaded);
-                ledger.checkFrom(next.first(), 0);
-                ledger.write(next.first(), 3, () -> {});
-                ledger.checkGroup(next.first(), GROUP, GROUP_OFFSET);
+            try (ProcessCluster next = BucketNodes.found(folder.resolve("new"))) {
+                restore(next.node(1), uploaded);
+                ledger.checkFrom(next.node(1), 0);
+                ledger.write(next.node(1), 3, () -> {});
+                ledger.checkGroup(next.node(1), GROUP, GROUP_OFFSET);
             }
         }
     }
 
-    private void writeThroughKills(BucketNodes nodes) {
-        for (Target node : nodes.all()) {
+    private void writeThroughKills(ProcessCluster cluster) {
+        for (Target node : cluster.nodes()) {
             ledger.write(node, PHASE_MEGABYTES, node::kill);
             node.start();
             try (Admin admin = Clients.admin(node)) {
