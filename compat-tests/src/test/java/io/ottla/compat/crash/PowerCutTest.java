@@ -4,21 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -45,18 +40,17 @@ class PowerCutTest {
     private static final int CUTS_FOR_A_LOSS = 5;
 
     private final Random random = new Random(Long.getLong("ottla.seed", 1));
-    private final List<SmallDisk> disks = new ArrayList<>();
-    private final List<Target> nodes = new ArrayList<>();
     private final ConfirmedLoad load = new ConfirmedLoad();
 
     @TempDir
     private Path folder;
 
+    private ProcessCluster cluster;
+
     @AfterEach
     void removeAll() {
-        nodes.forEach(Target::close);
+        cluster.close();
         load.stop();
-        disks.forEach(SmallDisk::close);
     }
 
     @Test
@@ -64,8 +58,9 @@ class PowerCutTest {
         Target node = found(1);
         for (int cut = 1; cut <= CUTS; cut++) {
             Confirmed confirmed = cutUnderLoad();
-            nodes.forEach(
-                    one -> assertThat(one.dataFolder().resolve("ottla-journal")).isDirectory());
+            cluster.nodes()
+                    .forEach(one -> assertThat(one.dataFolder().resolve("ottla-journal"))
+                            .isDirectory());
             startAll();
 
             assertThat(confirmed.lostRecords(node))
@@ -100,67 +95,53 @@ class PowerCutTest {
 
     /** Starts the cluster, creates the topics, and returns a node. */
     private Target found(long flushMessages) throws IOException {
-        List<TargetSettings> all = new ArrayList<>();
-        for (int id = 1; id <= 3; id++) {
-            all.add(onNewDisk(id).with("log.flush.interval.messages", Long.toString(flushMessages)));
+        cluster = ProcessCluster.in(folder)
+                .replicated()
+                .set("log.flush.interval.messages", Long.toString(flushMessages))
+                // Under this small load, the journal's files are still used again, and segments roll.
+                .set("ottla.journal.max.bytes", "1048576")
+                .set("log.segment.bytes", "1048576")
+                .create();
+        for (int id : cluster.ids()) {
+            // The format tool creates the log directory, and so has to make it durable.
+            assumeTrue(cluster.mountSpareDisk(id, node -> SmallDisk.mount(node, 512 << 20)), SmallDisk.MISSING);
+            Path logDirectory = cluster.disk(id).folder().resolve("data");
+            cluster.configure(id, cluster.node(id).settings().withDataFolder(logDirectory));
         }
-        Founders founders = new Founders(all, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, List.of());
-        for (TargetSettings plain : all) {
-            TargetSettings settings = founders.withAddresses(plain, "PLAINTEXT");
-            founders.format(settings);
-            nodes.add(TargetKind.OTTLA.create(settings));
-        }
+        cluster.format();
         startAll();
         for (List<TopicPartition> topic : List.of(ConfirmedLoad.RECORDS, ConfirmedLoad.PAIR)) {
-            Clients.createTopic(nodes.getFirst(), topic.getFirst().topic(), topic.size(), Map.of());
+            Clients.createTopic(cluster.node(1), topic.getFirst().topic(), topic.size(), Map.of());
         }
-        return nodes.getFirst();
-    }
-
-    private TargetSettings onNewDisk(int id) throws IOException {
-        Path work = Files.createDirectory(folder.resolve("node-" + id));
-        Optional<SmallDisk> mounted = SmallDisk.mount(work, 512 << 20);
-        assumeTrue(mounted.isPresent(), SmallDisk.MISSING);
-        disks.add(mounted.get());
-        return TargetSettings.in(work)
-                .withDataFolder(mounted.get().folder().resolve("data"))
-                .with("node.id", Integer.toString(id))
-                .with("default.replication.factor", "3")
-                .with("min.insync.replicas", "2")
-                .with("offsets.topic.replication.factor", "3")
-                .with("transaction.state.log.replication.factor", "3")
-                .with("transaction.state.log.min.isr", "2")
-                // Under this small load, the journal's files are still used again, and segments roll.
-                .with("ottla.journal.max.bytes", "1048576")
-                .with("log.segment.bytes", "1048576");
+        return cluster.node(1);
     }
 
     /** Returns when all replicas are in sync. */
     private void startAll() {
-        nodes.forEach(Target::launch);
-        nodes.forEach(Target::awaitReady);
-        try (Admin admin = Clients.admin(nodes.getFirst())) {
+        cluster.start();
+        try (Admin admin = Clients.admin(cluster.node(1))) {
             Set<String> topics = Clients.ask(() -> admin.listTopics().names());
             Await.until(
                     ConfirmedLoad.PATIENCE,
                     () -> "all replicas to be in sync",
                     () -> Clients.ask(() -> admin.describeTopics(topics).allTopicNames()).values().stream()
                             .flatMap(topic -> topic.partitions().stream())
-                            .allMatch(partition -> partition.isr().size() == nodes.size()));
+                            .allMatch(partition ->
+                                    partition.isr().size() == cluster.nodes().size()));
         }
     }
 
     private Confirmed cutUnderLoad() throws IOException, InterruptedException {
-        load.start(nodes.getFirst(), 20 + random.nextInt(60));
+        load.start(cluster.node(1), 20 + random.nextInt(60));
         List<String> freeze = new ArrayList<>(List.of("kill", "-STOP"));
-        nodes.forEach(node -> freeze.add(Long.toString(node.pid())));
+        cluster.nodes().forEach(node -> freeze.add(Long.toString(node.pid())));
         assertThat(new ProcessBuilder(freeze).start().waitFor()).isZero();
         load.stop();
-        for (SmallDisk disk : disks) {
+        for (SmallDisk disk : cluster.disks()) {
             disk.copyDevice();
         }
-        nodes.forEach(Target::kill);
-        for (SmallDisk disk : disks) {
+        cluster.kill(cluster.ids());
+        for (SmallDisk disk : cluster.disks()) {
             disk.mountCopy();
         }
         return load.confirmed();
