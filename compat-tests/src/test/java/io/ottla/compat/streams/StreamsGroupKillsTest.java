@@ -2,8 +2,7 @@ package io.ottla.compat.streams;
 
 import io.ottla.compat.LeftOutMarkers;
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Founders;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -16,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -45,11 +43,19 @@ class StreamsGroupKillsTest {
     private static final String GROUP = "word-count";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int LINES = 200;
+    private static final Map<String, String> SETTINGS = Map.of(
+            "group.streams.num.standby.replicas", "1",
+            "group.streams.initial.rebalance.delay.ms", "0",
+            "group.streams.min.session.timeout.ms", "4000",
+            "group.streams.session.timeout.ms", "4000",
+            "group.streams.min.heartbeat.interval.ms", "300",
+            "group.streams.heartbeat.interval.ms", "300");
 
     @TempDir
     private Path folder;
 
-    private final List<Target> nodes = new ArrayList<>();
+    private List<Target> nodes = List.of();
+
     /** The running instances, by the port for their queries. */
     private final TreeMap<Integer, WordCountApp> instances = new TreeMap<>();
 
@@ -62,41 +68,25 @@ class StreamsGroupKillsTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void resultsAreRightOnOneNode(TargetKind kind) throws Exception {
-        nodes.add(kind.create(settings(1)));
-        LeftOutMarkers.excuse(nodes.getFirst(), this::countUnderKills);
+        Target node = kind.create(TargetSettings.in(folder.resolve("node-1")).with(SETTINGS));
+        nodes = List.of(node);
+        LeftOutMarkers.excuse(node, () -> {
+            node.start();
+            countUnderKills();
+        });
     }
 
     @Tag("long")
     @Test
     void resultsAreRightOnThreeNodes() throws Exception {
-        List<TargetSettings> all = Stream.of(1, 2, 3)
-                .map(id -> settings(id)
-                        .with("default.replication.factor", "3")
-                        .with("min.insync.replicas", "2")
-                        .with("offsets.topic.replication.factor", "3")
-                        .with("transaction.state.log.replication.factor", "3")
-                        .with("transaction.state.log.min.isr", "2"))
-                .toList();
-        Founders founders = new Founders(all, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, List.of());
-        all.forEach(node -> nodes.add(TargetKind.OTTLA.create(founders.withAddresses(node, "PLAINTEXT"))));
-        nodes.forEach(node -> founders.format(node.settings()));
-        countUnderKills();
-    }
-
-    private TargetSettings settings(int id) {
-        return TargetSettings.in(folder.resolve("node-" + id))
-                .with("node.id", Integer.toString(id))
-                .with("group.streams.num.standby.replicas", "1")
-                .with("group.streams.initial.rebalance.delay.ms", "0")
-                .with("group.streams.min.session.timeout.ms", "4000")
-                .with("group.streams.session.timeout.ms", "4000")
-                .with("group.streams.min.heartbeat.interval.ms", "300")
-                .with("group.streams.heartbeat.interval.ms", "300");
+        try (ProcessCluster cluster =
+                ProcessCluster.in(folder).set(SETTINGS).replicated().start()) {
+            nodes = cluster.nodes();
+            countUnderKills();
+        }
     }
 
     private void countUnderKills() throws Exception {
-        nodes.forEach(Target::launch);
-        nodes.forEach(Target::awaitReady);
         String bootstrap = nodes.stream().map(Target::bootstrap).collect(Collectors.joining(","));
         CountedWords words = new CountedWords(bootstrap, new Random(1));
         createTopics();
