@@ -1,18 +1,14 @@
 package io.ottla.bench.status;
 
 import io.ottla.broker.node.TemporaryFolders;
-import io.ottla.compat.process.Founders;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** Three nodes of Ottla, each a process. Closing it deletes their folders. */
+/** Three nodes of Ottla, with the topics and groups that {@code ottla status} has to judge. Closing it deletes their folders. */
 final class JudgedCluster implements AutoCloseable {
     static final int PARTITIONS_OF_TOPIC = 50;
     static final short NODES = 3;
@@ -34,34 +30,23 @@ final class JudgedCluster implements AutoCloseable {
     private static final int PATIENCE_MS = 300_000;
 
     private final Path folder;
-    private final NodeSecurity security;
-    private final List<Target> nodes = new ArrayList<>();
+    private final ProcessCluster cluster;
     private int topics;
 
     JudgedCluster(Path folder, NodeSecurity security) {
         this.folder = folder;
-        this.security = security;
+        cluster = ProcessCluster.in(folder)
+                .size(NODES)
+                .security(security)
+                .set("min.insync.replicas", "2")
+                .set("offsets.topic.num.partitions", "50")
+                .set("offsets.topic.replication.factor", Short.toString(NODES))
+                .create();
     }
 
     void start() {
-        List<TargetSettings> plain =
-                IntStream.rangeClosed(1, NODES).mapToObj(this::settings).toList();
-        var founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, security.formatOptions());
-        for (TargetSettings node : plain) {
-            TargetSettings settings = security.secure(founders.withAddresses(node, security.protocol()));
-            founders.format(settings);
-            nodes.add(TargetKind.OTTLA.create(settings));
-        }
-        nodes.forEach(Target::launch);
-        nodes.forEach(Target::awaitReady);
-    }
-
-    private TargetSettings settings(int id) {
-        return TargetSettings.in(folder.resolve("node-" + id))
-                .with("node.id", Integer.toString(id))
-                .with("min.insync.replicas", "2")
-                .with("offsets.topic.num.partitions", "50")
-                .with("offsets.topic.replication.factor", Short.toString(NODES));
+        cluster.format();
+        cluster.start();
     }
 
     /** Adds topics up to this number. Each gets a group with an offset in each of its partitions. */
@@ -102,39 +87,38 @@ final class JudgedCluster implements AutoCloseable {
         return topics;
     }
 
-    int activeController() throws ExecutionException, InterruptedException {
-        try (Admin admin = admin()) {
-            return admin.describeMetadataQuorum().quorumInfo().get().leaderId();
-        }
+    int activeController() {
+        return cluster.idOfActiveController();
     }
 
     Target node(int id) {
-        return nodes.get(id - 1);
+        return cluster.node(id);
     }
 
     /** The options by which a command connects, and tries the node with this id first. */
     List<String> options(int firstId) throws IOException {
-        List<String> login =
-                security.ofClients().entrySet().stream().map(Object::toString).toList();
+        List<String> login = cluster.security().ofClients().entrySet().stream()
+                .map(Object::toString)
+                .toList();
         Path file = Files.write(folder.resolve("client.properties"), login);
         return List.of("--bootstrap-server", servers(firstId), "--command-config", file.toString());
     }
 
     private String servers(int firstId) {
         return IntStream.range(0, NODES)
-                .mapToObj(index -> nodes.get((firstId - 1 + index) % NODES).bootstrap())
+                .mapToObj(index -> node((firstId - 1 + index) % NODES + 1).bootstrap())
                 .collect(Collectors.joining(","));
     }
 
     private Admin admin() {
-        Map<String, Object> settings = new HashMap<>(security.client(servers(1)));
+        Map<String, Object> settings = new HashMap<>(cluster.connection());
         settings.put("default.api.timeout.ms", PATIENCE_MS);
         return Admin.create(settings);
     }
 
     @Override
     public void close() throws IOException {
-        nodes.forEach(Target::close);
+        cluster.close();
         TemporaryFolders.delete(List.of(folder));
     }
 }

@@ -68,7 +68,7 @@ public final class StatusTime implements Callable<Integer> {
     }
 
     private interface Round {
-        double seconds() throws IOException, ExecutionException, InterruptedException;
+        double seconds() throws IOException, InterruptedException;
     }
 
     public static void main(String[] arguments) {
@@ -108,7 +108,7 @@ public final class StatusTime implements Callable<Integer> {
         return 0;
     }
 
-    private static String healthy(JudgedCluster cluster) throws IOException, ExecutionException, InterruptedException {
+    private static String healthy(JudgedCluster cluster) throws IOException, InterruptedException {
         awaitHealth(cluster);
         List<String> command = status(cluster.options(1));
         return times(() -> seconds(command, PATIENCE, allIsWell(cluster)));
@@ -128,8 +128,7 @@ public final class StatusTime implements Callable<Integer> {
         }
     }
 
-    private static double withFrozen(Frozen frozen, JudgedCluster cluster)
-            throws IOException, ExecutionException, InterruptedException {
+    private static double withFrozen(Frozen frozen, JudgedCluster cluster) throws IOException, InterruptedException {
         int active = cluster.activeController();
         int id = frozen == Frozen.ACTIVE_CONTROLLER ? active : active % 3 + 1;
         List<String> command = status(cluster.options(frozen == Frozen.LAST_ADDRESS ? id % 3 + 1 : id));
@@ -185,7 +184,7 @@ public final class StatusTime implements Callable<Integer> {
     }
 
     /** Returns the median and the range. */
-    private static String times(Round round) throws IOException, ExecutionException, InterruptedException {
+    private static String times(Round round) throws IOException, InterruptedException {
         double[] seconds = new double[ROUNDS];
         for (int index = 0; index < ROUNDS; index++) {
             seconds[index] = round.seconds();
