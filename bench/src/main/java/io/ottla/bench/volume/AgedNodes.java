@@ -6,24 +6,19 @@ import io.ottla.bench.aged.AgedTopics;
 import io.ottla.bench.aged.Aging;
 import io.ottla.bench.aged.Leaders;
 import io.ottla.bench.proc.PageCache;
-import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.accidents.Patience;
-import io.ottla.compat.process.FakeClock;
-import io.ottla.compat.process.Founders;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Networks;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.testkit.SmallDisk;
 import io.ottla.testkit.Tier;
 import io.ottla.testkit.aged.AgedLog;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,74 +53,55 @@ final class AgedNodes implements AutoCloseable {
             "log.initial.task.delay.ms", "0",
             "log.retention.check.interval.ms", "2000");
 
+    private static final Map<String, String> SETTINGS_OF_KAFKA = Map.of(
+            // Kafka's last node would wait five minutes for a controller.
+            "controlled.shutdown.enable", "false",
+            // Within the usual minute, the segments that compaction has replaced fill its disks, and it stops.
+            "log.segment.delete.delay.ms", "1000");
+
     private final AgedTopics topics;
     private final Patience patience;
-    private final Networks networks = Networks.of(IDS.size());
-    private final List<Target> nodes = new ArrayList<>();
-    private final List<SmallDisk> disks = new ArrayList<>();
-    private final Thread atExit = new Thread(() -> nodes.forEach(Target::close), "end of the nodes");
-    private final Founders founders;
+    private final ProcessCluster cluster;
     private final Admin admin;
     private Duration ahead = Duration.ZERO;
 
-    AgedNodes(TargetKind kind, Path folder, AgedTopics topics, Patience patience) throws IOException {
+    AgedNodes(TargetKind kind, Path folder, AgedTopics topics, Patience patience) {
         this.topics = topics;
         this.patience = patience;
-        List<TargetSettings> plain = new ArrayList<>();
-        for (int id : IDS) {
-            plain.add(FakeClock.prepare(settings(kind, folder, id)));
-        }
-        founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, List.of());
-        plain.forEach(node -> nodes.add(kind.create(founders.withAddresses(node, "PLAINTEXT"))));
+        cluster = ProcessCluster.in(folder)
+                .kind(kind)
+                .formattedBy(Founding.BY_OTTLA)
+                .networks(Networks.of(IDS.size()))
+                .configure(node -> node.with(Tier.hasCheapStarts() ? ReferenceJvm.QUICK : ReferenceJvm.STOCK))
+                .set(SETTINGS)
+                .set(kind == TargetKind.REFERENCE ? SETTINGS_OF_KAFKA : Map.of())
+                .create();
         admin = Admin.create(client(Map.of("default.api.timeout.ms", 10_000)));
-        Runtime.getRuntime().addShutdownHook(atExit);
     }
 
     static boolean arePossible() throws IOException {
-        return FakeClock.isInstalled() && Networks.arePermitted();
-    }
-
-    private TargetSettings settings(TargetKind kind, Path folder, int id) {
-        TargetSettings settings = TargetSettings.in(folder.resolve("node-" + id))
-                .at(networks.ofNode(id))
-                .with(Tier.hasCheapStarts() ? ReferenceJvm.QUICK : ReferenceJvm.STOCK)
-                .with("node.id", Integer.toString(id));
-        for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
-            settings = settings.with(setting.getKey(), setting.getValue());
-        }
-        if (kind != TargetKind.REFERENCE) {
-            return settings;
-        }
-        return settings
-                // Kafka's last node would wait five minutes for a controller.
-                .with("controlled.shutdown.enable", "false")
-                // Within the usual minute, the segments that compaction has replaced fill its disks, and it stops.
-                .with("log.segment.delete.delay.ms", "1000");
+        return ProcessCluster.canFakeClocks() && Networks.arePermitted();
     }
 
     /** Founds the cluster, and ages it. */
     Aging found() throws IOException, InterruptedException {
-        for (Target node : nodes) {
-            disks.add(SmallDisk.mountLarge(
-                            node.settings().workFolder(), topics.size().diskBytes())
-                    .orElseThrow(() -> new IOException(NEEDS)));
-            Files.createSymbolicLink(
-                    node.dataFolder(),
-                    Files.createDirectory(disks.getLast().folder().resolve("data")));
-            founders.format(node.settings());
+        long diskBytes = topics.size().diskBytes();
+        if (!cluster.fakeClocks() || !cluster.mountDisks(node -> SmallDisk.mountLarge(node, diskBytes))) {
+            throw new IOException(NEEDS);
         }
-        start(IDS);
+        cluster.format();
+        cluster.start();
         return add(topics.all());
     }
 
     /** Adds old topics, for which all nodes restart. */
     Aging add(List<AgedTopic> added) throws IOException, InterruptedException {
-        List<Path> folders = nodes.stream().map(Target::dataFolder).toList();
+        List<Path> folders = cluster.nodes().stream().map(Target::dataFolder).toList();
         Aging aging = new Aging(added, patience);
         aging.create(admin, folders);
         stop(IDS);
         aging.write(folders);
-        for (SmallDisk disk : disks) {
+        for (SmallDisk disk : cluster.disks()) {
             PageCache.flush(disk.folder());
         }
         restore();
@@ -137,23 +113,18 @@ final class AgedNodes implements AutoCloseable {
         start(IDS.stream().filter(id -> !node(id).isRunning()).toList());
         awaitInSync(IDS);
         leaders().spread(partitions(), 0);
-        for (SmallDisk disk : disks) {
+        for (SmallDisk disk : cluster.disks()) {
             disk.fillTo(AgedSize.FULL_PERCENT);
         }
     }
 
-    void start(List<Integer> ids) throws IOException {
-        ids.forEach(id -> node(id).launch());
-        for (int id : ids) {
-            node(id).awaitReady();
-            FakeClock.removeSharedMemory(node(id).pid());
-        }
+    void start(List<Integer> ids) {
+        cluster.start(ids);
     }
 
     /** Stops nodes by SIGTERM, all at once. */
     void stop(List<Integer> ids) {
-        ids.forEach(id -> ProcessHandle.of(node(id).pid()).ifPresent(ProcessHandle::destroy));
-        ids.forEach(id -> node(id).stop());
+        cluster.stop(ids);
     }
 
     /** Sets all clocks ahead. The running nodes restart for that, since their timers would not follow. */
@@ -161,8 +132,8 @@ final class AgedNodes implements AutoCloseable {
         List<Integer> running = IDS.stream().filter(id -> node(id).isRunning()).toList();
         stop(running);
         ahead = ahead.plus(time);
-        for (Target node : nodes) {
-            FakeClock.set(node.settings(), ahead);
+        for (int id : IDS) {
+            cluster.setClock(id, ahead);
         }
         start(running);
         awaitInSync(running);
@@ -177,10 +148,7 @@ final class AgedNodes implements AutoCloseable {
     /** Kills a node, and gives it an empty, formatted folder. */
     void emptyDisk(int id) throws IOException {
         node(id).close();
-        Path data = node(id).dataFolder().toRealPath();
-        TemporaryFolders.delete(List.of(data));
-        Files.createDirectory(data);
-        founders.format(node(id).settings());
+        cluster.replaceDisk(id);
     }
 
     /** The partitions that have no leader, or lack one of these nodes in their ISR. */
@@ -239,7 +207,7 @@ final class AgedNodes implements AutoCloseable {
     /** The settings of a client. */
     Map<String, Object> client(Map<String, Object> own) {
         Map<String, Object> all = new HashMap<>(own);
-        all.put("bootstrap.servers", nodes.stream().map(Target::bootstrap).toList());
+        all.put("bootstrap.servers", cluster.bootstrap());
         all.put("request.timeout.ms", 5_000);
         all.put("reconnect.backoff.max.ms", 200);
         return all;
@@ -272,15 +240,15 @@ final class AgedNodes implements AutoCloseable {
     }
 
     long bytesReceived(int id) throws IOException {
-        return networks.bytesReceived(id);
+        return cluster.networks().bytesReceived(id);
     }
 
     Target node(int id) {
-        return nodes.get(id - 1);
+        return cluster.node(id);
     }
 
     SmallDisk disk(int id) {
-        return disks.get(id - 1);
+        return cluster.disk(id);
     }
 
     Leaders leaders() {
@@ -299,11 +267,8 @@ final class AgedNodes implements AutoCloseable {
     @Override
     public void close() throws IOException {
         admin.close(Duration.ZERO);
-        nodes.forEach(Target::close);
-        Runtime.getRuntime().removeShutdownHook(atExit);
-        networks.close();
-        for (SmallDisk disk : disks) {
-            disk.discard();
+        try (cluster) {
+            cluster.deleteDisks();
         }
     }
 }
