@@ -2,20 +2,21 @@ package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
 import io.ottla.bench.relay.Relay;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Quorum;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
-import io.ottla.testkit.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. Each node is a broker in a process of its own,
@@ -27,14 +28,12 @@ final class Cluster implements Closeable {
     /** A listener that the nodes get if their settings name it as {@code inter.broker.listener.name}. */
     static final String BETWEEN_NODES = "NODES";
 
-    private static final int CONTROLLERS_MAX = 3;
-
     private static final String CLUSTER_ID = "YmVuY2gtdGhyZWUtbm9kZQ";
 
-    private final List<Brokers.Started> nodes;
+    private final ProcessCluster processes;
 
-    private Cluster(List<Brokers.Started> nodes) {
-        this.nodes = nodes;
+    private Cluster(ProcessCluster processes) {
+        this.processes = processes;
     }
 
     /** Creates the nodes with new folders below {@code parent}, and does not start them. */
@@ -65,93 +64,58 @@ final class Cluster implements Closeable {
             NodeSecurity security,
             Optional<Relay> relay)
             throws IOException {
-        List<TargetSettings> alone = new ArrayList<>();
-        List<String> voters = new ArrayList<>();
-        for (int id = 1; id <= size; id++) {
-            TargetSettings node = security.secure(Brokers.settings(parent, more));
-            String client = security.protocol() + "://" + node.host() + ":" + node.port();
-            node = node.with("node.id", Integer.toString(id))
-                    .with("process.roles", "broker")
-                    .with("controller.listener.names", "CONTROLLER")
-                    .with("min.insync.replicas", "2")
-                    .with("listeners", client)
-                    .with("advertised.listeners", client)
-                    .with("log.dirs", node.dataFolder().toString());
-            if (BETWEEN_NODES.equals(node.properties().get("inter.broker.listener.name"))) {
-                int port = FreePorts.pick();
-                node = listening(node, BETWEEN_NODES, port, portTo(port, relay));
-            }
-            if (id <= CONTROLLERS_MAX) {
-                int advertisedPort = portTo(node.controllerPort(), relay);
-                node = listening(node, "CONTROLLER", node.controllerPort(), advertisedPort)
-                        .with("process.roles", "broker,controller");
-                voters.add(id + "@" + node.host() + ":" + advertisedPort);
-            }
-            alone.add(node);
+        List<TargetSettings> stock = new ArrayList<>();
+        while (stock.size() < size) {
+            stock.add(Brokers.settings(parent, more));
         }
-        List<Brokers.Started> nodes = new ArrayList<>();
-        for (TargetSettings node : alone) {
-            TargetSettings settings = node.with("controller.quorum.voters", String.join(",", voters));
-            format(contestant, settings, security);
-            nodes.add(Brokers.create(contestant, settings));
+        ProcessCluster processes = ProcessCluster.of(stock)
+                .program(contestant::create)
+                .quorum(Quorum.STATIC)
+                .clusterId(CLUSTER_ID)
+                .security(security)
+                .relay(port -> portTo(port, relay))
+                .set("min.insync.replicas", "2")
+                .create();
+        processes.format();
+        return new Cluster(processes);
+    }
+
+    /** Without a relay, a node advertises the port itself. So the nodes have the same keys in all cases. */
+    private static int portTo(int port, Optional<Relay> relay) {
+        try {
+            return relay.isPresent() ? relay.get().portTo(port) : port;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return new Cluster(nodes);
-    }
-
-    private static int portTo(int port, Optional<Relay> relay) throws IOException {
-        return relay.isPresent() ? relay.get().portTo(port) : port;
-    }
-
-    private static TargetSettings listening(TargetSettings node, String listener, int port, int advertisedPort) {
-        String next = "," + listener + "://" + node.host() + ":";
-        return node.with("listeners", node.properties().get("listeners") + next + port)
-                .with("advertised.listeners", node.properties().get("advertised.listeners") + next + advertisedPort);
-    }
-
-    private static void format(Contestant contestant, TargetSettings settings, NodeSecurity security)
-            throws IOException {
-        List<String> lines = settings.properties().entrySet().stream()
-                .map(property -> property.getKey() + "=" + property.getValue())
-                .toList();
-        Path properties = Files.write(settings.workFolder().resolve("format.properties"), lines);
-        contestant.format(properties, CLUSTER_ID, security.formatOptions());
     }
 
     /** Starts nodes without TLS and logins, and waits until each of them lists all brokers. */
     void start() throws InterruptedException {
-        nodes().forEach(Target::launch);
+        processes.launch(processes.ids());
         for (Target node : nodes()) {
             Brokers.await(node, this::checkComplete);
         }
     }
 
     /** Lets {@link SlowWrites} delay the syncs of the nodes. Call it before their start. */
-    void prepareSlowSyncs(Contestant contestant) throws IOException, InterruptedException {
-        for (int i = 0; i < nodes.size(); i++) {
-            nodes.set(
-                    i,
-                    Brokers.create(
-                            contestant,
-                            SlowWrites.prepareSyncs(nodes.get(i).target().settings())));
+    void prepareSlowSyncs() throws IOException, InterruptedException {
+        for (int id : processes.ids()) {
+            processes.configure(id, SlowWrites.prepareSyncs(processes.node(id).settings()));
         }
     }
 
-    /** Changes the settings of a node that is stopped. */
-    void change(Contestant contestant, int index, UnaryOperator<TargetSettings> change) {
-        nodes.set(
-                index,
-                Brokers.create(
-                        contestant, change.apply(nodes.get(index).target().settings())));
-    }
-
     private void checkComplete(BrokerClient client) {
-        if (client.brokers().size() < nodes.size()) {
+        if (client.brokers().size() < nodes().size()) {
             throw new IllegalStateException("not all brokers have joined yet");
         }
     }
 
+    ProcessCluster processes() {
+        return processes;
+    }
+
     List<Target> nodes() {
-        return nodes.stream().map(Brokers.Started::target).toList();
+        return processes.nodes();
     }
 
     List<Long> pids() {
@@ -160,8 +124,8 @@ final class Cluster implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (Brokers.Started node : nodes) {
-            node.close();
-        }
+        processes.close();
+        TemporaryFolders.delete(
+                nodes().stream().map(node -> node.settings().workFolder()).toList());
     }
 }

@@ -2,7 +2,6 @@ package io.ottla.bench.compare;
 
 import io.ottla.bench.startup.Launcher;
 import io.ottla.compat.Installation;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.OttlaProcess;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
@@ -10,7 +9,6 @@ import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,9 +43,6 @@ sealed interface Contestant {
     /** Does the work that is due once after an installation, so that no measurement includes it. */
     void prepare() throws IOException;
 
-    /** Formats the folders of a cluster's node with this installation's own tool. */
-    void format(Path properties, String clusterId, List<String> options) throws IOException;
-
     /** Makes a broker, without starting it. */
     Target create(TargetSettings settings);
 
@@ -68,11 +63,6 @@ sealed interface Contestant {
         }
 
         @Override
-        public void format(Path properties, String clusterId, List<String> options) {
-            Founding.BY_KAFKA.format(properties, clusterId, options);
-        }
-
-        @Override
         public Target create(TargetSettings settings) {
             return kind().create(settings);
         }
@@ -88,14 +78,6 @@ sealed interface Contestant {
         @Override
         public void prepare() throws IOException {
             new Launcher(home).prepare();
-        }
-
-        @Override
-        public void format(Path properties, String clusterId, List<String> options) throws IOException {
-            List<String> arguments =
-                    new ArrayList<>(List.of("format", "--cluster-id", clusterId, "--config", properties.toString()));
-            arguments.addAll(options);
-            new Launcher(home).run(arguments);
         }
 
         @Override
@@ -119,11 +101,6 @@ sealed interface Contestant {
         @Override
         public void prepare() throws IOException {
             broker.prepare();
-        }
-
-        @Override
-        public void format(Path properties, String clusterId, List<String> options) throws IOException {
-            broker.format(properties, clusterId, options);
         }
 
         @Override

@@ -66,7 +66,7 @@ record DurableStep(int partitions, String producers, Duration syncTime, boolean 
     @Override
     public Map<Measure, Double> measure(Turn turn) throws IOException, InterruptedException {
         Cluster cluster = turn.kept(Cluster.class, folder -> Cluster.create(turn.contestant(), folder), nodes -> {
-            nodes.prepareSlowSyncs(turn.contestant());
+            nodes.prepareSlowSyncs();
             nodes.start();
         });
         try (BrokerClient client = Brokers.client(cluster.nodes().getFirst())) {

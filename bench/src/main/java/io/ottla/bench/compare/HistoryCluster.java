@@ -7,6 +7,7 @@ import io.ottla.bench.proc.PageCache;
 import io.ottla.bench.stock.Applications;
 import io.ottla.compat.accidents.Patience;
 import io.ottla.compat.process.BrokerNetwork;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
 import java.io.Closeable;
@@ -79,8 +80,9 @@ final class HistoryCluster implements Closeable {
                     kinds,
                     Math.min(turn.family().rounds(), turn.scale().rounds()));
         }
-        for (int i = 0; i < Cluster.SIZE; i++) {
-            rates.cluster().change(turn.contestant(), i, node -> limited(node).with(CONTROLLED_SHUTDOWN, "true"));
+        ProcessCluster cluster = rates.cluster().processes();
+        for (int id : cluster.ids()) {
+            cluster.configure(id, limited(cluster.node(id).settings()).with(CONTROLLED_SHUTDOWN, "true"));
         }
         settle();
     }
@@ -99,10 +101,10 @@ final class HistoryCluster implements Closeable {
 
     /** Ends the effects of earlier cases, also of failed ones: stopped nodes, moved leaders and unwritten pages. */
     void settle() throws IOException, InterruptedException {
-        List<Target> stopped =
-                nodes().all().stream().filter(node -> !node.isRunning()).toList();
-        stopped.forEach(Target::launch);
-        stopped.forEach(Target::awaitReady);
+        ProcessCluster cluster = rates.cluster().processes();
+        cluster.start(cluster.ids().stream()
+                .filter(id -> !cluster.node(id).isRunning())
+                .toList());
         rates.removeLoad();
         nodes().settle();
         PageCache.flush(nodes().all().getFirst().dataFolder());
@@ -134,7 +136,7 @@ final class HistoryCluster implements Closeable {
     }
 
     ThreeNodes nodes() {
-        return new ThreeNodes(rates.cluster().nodes(), admin, patience);
+        return new ThreeNodes(rates.cluster().processes(), admin, patience);
     }
 
     List<Long> runningPids() {

@@ -4,7 +4,6 @@ import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.bench.stock.Applications;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.NodeSecurity;
-import io.ottla.compat.process.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +46,7 @@ final class ProductionCluster implements AutoCloseable {
 
     /** Starts the nodes and the consumers. */
     void start() throws InterruptedException {
-        cluster.nodes().forEach(Target::launch);
-        cluster.nodes().forEach(Target::awaitReady);
+        cluster.processes().start();
         applications.start();
     }
 

@@ -85,8 +85,7 @@ final class RateCluster implements Closeable {
     }
 
     void start() {
-        cluster.nodes().forEach(Target::launch);
-        cluster.nodes().forEach(Target::awaitReady);
+        cluster.processes().start();
     }
 
     /** The clients, on a topic that has room. Clients that have failed are replaced. */

@@ -1,6 +1,7 @@
 package io.ottla.bench.history;
 
 import io.ottla.compat.accidents.Patience;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,20 +19,23 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** The nodes 1, 2 and 3, as an operator sees them. */
-public record ThreeNodes(List<Target> all, Admin admin, Patience patience) {
+public record ThreeNodes(ProcessCluster cluster, Admin admin, Patience patience) {
     static final List<Integer> IDS = List.of(1, 2, 3);
 
     /** More frequent questions would take CPU time from the nodes. */
     private static final long LOOK_EVERY_MS = 80;
 
+    public List<Target> all() {
+        return cluster.nodes();
+    }
+
     Target node(int id) {
-        return all.get(id - 1);
+        return cluster.node(id);
     }
 
     /** Stops all nodes cleanly, and at once. */
     void stop() {
-        all.forEach(node -> ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroy));
-        all.forEach(Target::stop);
+        cluster.stop(IDS);
     }
 
     /** Waits until all replicas are in sync, and the preferred ones serve as leaders. */
