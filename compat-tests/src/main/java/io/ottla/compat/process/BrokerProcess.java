@@ -133,6 +133,8 @@ abstract class BrokerProcess implements Target {
     public final void close() {
         if (isRunning()) {
             kill();
+        } else if (process != null) {
+            removeFilesOfFakeClock();
         }
     }
 

@@ -11,11 +11,10 @@ import io.ottla.bench.soak.history.Recorder;
 import io.ottla.compat.accidents.Patience;
 import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.compat.process.BrokerNetwork;
-import io.ottla.compat.process.FakeClock;
-import io.ottla.compat.process.Founders;
-import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.ClusterBuilder;
 import io.ottla.compat.process.Networks;
 import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.TlsSockets;
@@ -25,14 +24,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Three nodes with TLS, logins and ACLs. Each has all the {@link Means} that this machine offers. For use by one thread. */
@@ -45,12 +42,9 @@ public final class Cluster implements AutoCloseable {
     private final Optional<AgedSize> aged;
     private final Set<Means> means = EnumSet.allOf(Means.class);
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
-    private final List<SmallDisk> disks = new ArrayList<>();
     private final Thread atExit = new Thread(this::end, "end of the nodes");
-    private volatile Networks networks;
     private volatile SecondSite secondSite;
-    private NodeSecurity security;
-    private Founders founders;
+    private ProcessCluster processes;
     private Optional<Aging> aging = Optional.empty();
 
     /** @param aged the size of the old records, if the nodes get any */
@@ -62,33 +56,40 @@ public final class Cluster implements AutoCloseable {
 
     /** Prepares the nodes in {@code folder}, and launches them. */
     public void found(Path folder, int steadyNode, int cores) throws IOException, InterruptedException {
+        processes = describe(folder)
+                .configure(node -> NodeSettings.addTo(node, node.nodeId() == steadyNode, cores))
+                .create();
+        if (!processes.fakeClocks()) {
+            means.remove(Means.FAKETIME);
+        }
+        if (!processes.mountDisks(this::mountDisk)) {
+            means.remove(Means.MOUNTS);
+        }
+        for (int id : IDS) {
+            processes.configure(id, withSlowWrites(processes.node(id).settings()));
+            Node node = new Node(id, processes);
+            node.mountStore();
+            nodes.add(node);
+        }
+        processes.format();
+        nodes.forEach(Node::launch);
+        secondSite = new SecondSite(folder.resolve("mirror"), clientSettings());
+        processes.awaitReady(IDS);
+    }
+
+    /** Nodes in their own networks if this machine permits that, with certificates for their addresses. */
+    private ClusterBuilder describe(Path folder) {
+        ClusterBuilder cluster = ProcessCluster.in(folder);
+        String[] hosts = {BrokerNetwork.LOOPBACK.address()};
         if (Networks.arePermitted()) {
-            networks = Networks.of(IDS.size());
+            Networks networks = Networks.of(IDS.size());
+            cluster.networks(networks);
+            hosts = IDS.stream().map(id -> networks.ofNode(id).address()).toArray(String[]::new);
         } else {
             means.remove(Means.NAMESPACES);
         }
-        List<TargetSettings> plain = IDS.stream()
-                .map(id -> NodeSettings.of(
-                        folder,
-                        id,
-                        networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id),
-                        id == steadyNode,
-                        cores))
-                .toList();
-        String[] hosts = plain.stream().map(TargetSettings::host).distinct().toArray(String[]::new);
-        security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(TargetKind.OTTLA), hosts)
-                .withAcls();
-        founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, security.formatOptions());
-        for (int id : IDS) {
-            TargetSettings settings = security.secure(founders.withAddresses(plain.get(id - 1), security.protocol()));
-            Node node = new Node(id, withLibraries(settings), mountDisk(settings));
-            node.mountStore();
-            format(node);
-            nodes.add(node);
-        }
-        nodes.forEach(Node::launch);
-        secondSite = new SecondSite(folder.resolve("mirror"), clientSettings());
-        nodes.forEach(node -> node.process().awaitReady());
+        return cluster.security(NodeSecurity.strictest(folder.resolve("certificates"), List.of(TargetKind.OTTLA), hosts)
+                .withAcls());
     }
 
     /** Gives the nodes their old records, if they get any. They restart for that. */
@@ -107,11 +108,11 @@ public final class Cluster implements AutoCloseable {
             node.stop();
         }
         past.write(folders);
-        for (SmallDisk disk : disks) {
+        for (SmallDisk disk : processes.disks()) {
             disk.fillTo(AgedSize.FULL_PERCENT);
         }
         nodes.forEach(Node::launch);
-        nodes.forEach(node -> node.process().awaitReady());
+        processes.awaitReady(IDS);
         aging = Optional.of(past);
     }
 
@@ -124,13 +125,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private TargetSettings withLibraries(TargetSettings plain) throws IOException, InterruptedException {
-        TargetSettings settings = plain;
-        if (FakeClock.isInstalled()) {
-            settings = FakeClock.prepare(settings);
-        } else {
-            means.remove(Means.FAKETIME);
-        }
+    private TargetSettings withSlowWrites(TargetSettings settings) throws InterruptedException {
         try {
             return SlowWrites.prepare(settings);
         } catch (IOException noCompiler) {
@@ -139,29 +134,14 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private Optional<SmallDisk> mountDisk(TargetSettings node) throws IOException {
-        Path folder = Files.createDirectories(node.workFolder());
-        Optional<SmallDisk> disk;
+    private Optional<SmallDisk> mountDisk(Path folder) {
         try {
-            disk = aged.isPresent()
+            return aged.isPresent()
                     ? SmallDisk.mountLarge(folder, aged.get().diskBytes() + DISK_BYTES)
                     : SmallDisk.mount(folder, DISK_BYTES);
         } catch (IOException missingProgram) {
-            disk = Optional.empty();
+            return Optional.empty();
         }
-        if (disk.isEmpty()) {
-            means.remove(Means.MOUNTS);
-        } else {
-            disks.add(disk.get());
-            Files.createSymbolicLink(
-                    node.dataFolder(), Files.createDirectory(disk.get().folder().resolve("data")));
-        }
-        return disk;
-    }
-
-    /** Formats an empty data folder with the command that founded the cluster. */
-    public void format(Node node) {
-        founders.format(node.settings());
     }
 
     /** Returns a reason why the cluster is not yet healthy. Notes a node that has ended by itself, and starts it. */
@@ -223,12 +203,11 @@ public final class Cluster implements AutoCloseable {
 
     /** Needs {@link Means#NAMESPACES}. */
     public Networks networks() {
-        return networks;
+        return processes.networks();
     }
 
     public Map<String, Object> clientSettings() {
-        return security.client(
-                nodes.stream().map(node -> node.process().bootstrap()).collect(Collectors.joining(",")));
+        return processes.connection();
     }
 
     public List<Registry> registries() throws IOException {
@@ -243,7 +222,7 @@ public final class Cluster implements AutoCloseable {
         return secondSite;
     }
 
-    /** Also runs when the JVM is told to end. The disks have their own hooks for that. */
+    /** Also runs when the JVM is told to end, so that no fault starts a node again. */
     private void end() {
         try {
             if (secondSite != null) {
@@ -254,17 +233,18 @@ public final class Cluster implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            if (networks != null) {
-                networks.close();
-            }
         }
     }
 
     @Override
     public void close() {
-        end();
         Runtime.getRuntime().removeShutdownHook(atExit);
-        disks.forEach(SmallDisk::close);
+        try {
+            end();
+        } finally {
+            if (processes != null) {
+                processes.close();
+            }
+        }
     }
 }

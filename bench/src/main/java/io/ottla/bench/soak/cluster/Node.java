@@ -2,7 +2,7 @@ package io.ottla.bench.soak.cluster;
 
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.accidents.Clones;
-import io.ottla.compat.process.FakeClock;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -10,6 +10,7 @@ import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class Node {
 
     private final int id;
     private final Target process;
-    private final Optional<SmallDisk> disk;
+    private final ProcessCluster cluster;
 
     /** The sums of the metrics of the processes that have ended, as last seen. */
     private final Map<String, Double> earlier = new HashMap<>();
@@ -41,10 +42,11 @@ public final class Node {
     private Target copy;
     private boolean isClosed;
 
-    Node(int id, TargetSettings settings, Optional<SmallDisk> disk) {
+    /** @param cluster has the node with its final settings */
+    Node(int id, ProcessCluster cluster) {
         this.id = id;
-        this.process = TargetKind.OTTLA.create(settings);
-        this.disk = disk;
+        this.process = cluster.node(id);
+        this.cluster = cluster;
     }
 
     /** The place of the tiered store. A link to the common folder stands for the mount. */
@@ -73,14 +75,22 @@ public final class Node {
         process.launch();
     }
 
-    public void kill() throws IOException {
+    public void kill() {
         process.kill();
-        FakeClock.removeSharedMemory(process.pid());
     }
 
-    public void stop() throws IOException {
+    public void stop() {
         process.stop();
-        FakeClock.removeSharedMemory(process.pid());
+    }
+
+    /** Gives the stopped node an empty log directory, formatted by the command that founded the cluster. */
+    public void replaceDisk() throws IOException {
+        cluster.replaceDisk(id);
+    }
+
+    /** Needs {@link Means#FAKETIME}. */
+    public void setClock(Duration ahead) throws IOException {
+        cluster.setClock(id, ahead);
     }
 
     /** Copies the data folder, and launches a second process on the copy. */
@@ -94,7 +104,6 @@ public final class Node {
     public synchronized void removeCopy() throws IOException {
         if (copy != null) {
             copy.close();
-            FakeClock.removeSharedMemory(copy.pid());
             TemporaryFolders.delete(List.of(copy.dataFolder()));
             copy = null;
         }
@@ -104,9 +113,7 @@ public final class Node {
     synchronized void close() throws IOException {
         isClosed = true;
         removeCopy();
-        if (process.isRunning()) {
-            kill();
-        }
+        process.close();
     }
 
     private void requireOpen() {
@@ -148,6 +155,6 @@ public final class Node {
 
     /** Needs {@link Means#MOUNTS}. */
     public SmallDisk disk() {
-        return disk.orElseThrow();
+        return cluster.disk(id);
     }
 }

@@ -1,9 +1,7 @@
 package io.ottla.bench.soak.cluster;
 
-import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.FreePorts;
-import java.nio.file.Path;
 
 /** The settings of each node. All that expires or rolls does so within minutes, so that a run reaches a steady state. */
 final class NodeSettings {
@@ -60,7 +58,7 @@ final class NodeSettings {
 
     private NodeSettings() {}
 
-    static TargetSettings of(Path folder, int id, BrokerNetwork network, boolean isSteady, int cores) {
+    static TargetSettings addTo(TargetSettings node, boolean isSteady, int cores) {
         // The JVM counts direct memory only with this option, since Netty allocates past Java's buffer pools.
         String options = "JDK_JAVA_OPTIONS=-XX:NativeMemoryTracking=summary";
         options += " -XX:ActiveProcessorCount=" + cores;
@@ -68,9 +66,7 @@ final class NodeSettings {
             // A process that lives for a minute would spend a third of its CPU time in the second compiler.
             options += " -XX:TieredStopAtLevel=1";
         }
-        TargetSettings settings = TargetSettings.in(folder.resolve("node-" + id))
-                .at(network.withVariables(options))
-                .with("node.id", Integer.toString(id));
+        TargetSettings settings = node.at(node.network().withVariables(options));
         settings = settings.with(Registry.LISTENER, settings.host() + ":" + FreePorts.pick());
         for (String line : ALL.lines().filter(line -> !line.isEmpty()).toList()) {
             String[] keyAndValue = line.split("=", 2);

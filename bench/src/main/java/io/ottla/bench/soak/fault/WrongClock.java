@@ -1,6 +1,5 @@
 package io.ottla.bench.soak.fault;
 
-import io.ottla.compat.process.FakeClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +10,8 @@ final class WrongClock implements Fault {
     public void cause(Strike strike) throws IOException, InterruptedException {
         Duration ahead = strike.pick(List.of(Duration.ofMinutes(-30), Duration.ofHours(1), Duration.ofDays(100)));
         strike.remark("the clock is ahead by " + ahead);
-        FakeClock.set(strike.node().settings(), ahead);
+        strike.node().setClock(ahead);
         strike.last(8, 20);
-        FakeClock.set(strike.node().settings(), Duration.ZERO);
+        strike.node().setClock(Duration.ZERO);
     }
 }
