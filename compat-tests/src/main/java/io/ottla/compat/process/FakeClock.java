@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Changes the time of day for one broker's process, by the library libfaketime. */
-public final class FakeClock {
+final class FakeClock {
     private static final String CLOCK_FILE = "FAKETIME_TIMESTAMP_FILE=";
 
     private FakeClock() {}
 
-    public static boolean isInstalled() throws IOException {
+    static boolean isInstalled() throws IOException {
         return library().isPresent();
     }
 
     /** Returns the settings of a node whose clock can be set. It is right at first. */
-    public static TargetSettings prepare(TargetSettings node) throws IOException {
+    static TargetSettings prepare(TargetSettings node) throws IOException {
         Files.createDirectories(node.workFolder());
         set(node, Duration.ZERO);
         return node.at(node.network()
@@ -35,7 +35,7 @@ public final class FakeClock {
     }
 
     /** Sets the clock of a prepared node. The process follows within a second. */
-    public static void set(TargetSettings node, Duration ahead) throws IOException {
+    static void set(TargetSettings node, Duration ahead) throws IOException {
         String offset = String.format(Locale.ROOT, "%+d", ahead.toSeconds());
         Path next = Files.writeString(node.workFolder().resolve("clock.next"), offset);
         Files.move(next, clockFile(node), StandardCopyOption.ATOMIC_MOVE);
@@ -46,7 +46,7 @@ public final class FakeClock {
     }
 
     /** The library would leave these files behind. A running process keeps its mapping of them. */
-    public static void removeSharedMemory(long pid) throws IOException {
+    static void removeSharedMemory(long pid) throws IOException {
         Files.deleteIfExists(Path.of("/dev/shm/faketime_shm_" + pid));
         Files.deleteIfExists(Path.of("/dev/shm/sem.faketime_sem_" + pid));
     }

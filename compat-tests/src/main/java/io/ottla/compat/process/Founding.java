@@ -35,12 +35,7 @@ public enum Founding {
 
     /** Formats the folders that are set in the file {@code properties}. Passes {@code options} to the tool as well. */
     public void format(Path properties, String clusterId, List<String> options) {
-        format(ReferenceJvm.QUICK, properties, clusterId, options);
-    }
-
-    /** @param kafka the release of Kafka's tool */
-    void format(ReferenceJvm kafka, Path properties, String clusterId, List<String> options) {
-        runFormat(command(kafka, formatArguments(properties, clusterId, options)));
+        runFormat(command(formatArguments(properties, clusterId, options)));
     }
 
     static List<String> formatArguments(Path properties, String clusterId, List<String> options) {
