@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Sends compressed batches that are wrong inside to a broker with default settings. Each follows 40 good requests on its
  * connection. It gets Kafka's answer, and a consumer gets all acknowledged records and no others.
  */
+@Guarantee("checked-batches")
 class BadContentTest extends OnBothTargets {
     private static final int GOOD_REQUESTS = 40;
     private static final int FEW_RECORDS = 5;

@@ -10,6 +10,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
@@ -46,6 +47,7 @@ class CompressionCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @Guarantee("checked-batches")
     void defaultSettingsRefuseBadBatchesAfterManySoundOnes(Compression compression) {
         requests = new Requests(broker, Settings.builder().build().compressionCheck());
         ByteBuffer endsEarly = statingTwoRecords(compression, 0, 1);
