@@ -24,6 +24,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
       <optional>true</optional>
@@ -85,7 +90,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- Native code is bound to the names of its classes, so these two stay whole. PackedCodecs loads them. -->
+          <!-- Native code is bound to the names of its classes, so these three stay whole. PackedCodecs loads them. -->
           <execution>
             <id>pack-codecs</id>
             <phase>generate-resources</phase>
@@ -93,7 +98,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>zstd-jni,snappy-java</includeArtifactIds>
+              <includeArtifactIds>zstd-jni,snappy-java,lz4-java</includeArtifactIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.outputDirectory}/io/ottla/embedded</outputDirectory>
             </configuration>
@@ -156,6 +161,7 @@
                 <excludes>
                   <exclude>*:zstd-jni</exclude>
                   <exclude>*:snappy-java</exclude>
+                  <exclude>*:lz4-java</exclude>
                 </excludes>
               </artifactSet>
               <!-- Other files, such as those of services and *.proto, would clash with a project's own copies. -->

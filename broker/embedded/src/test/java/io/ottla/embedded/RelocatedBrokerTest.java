@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Runs brokers from the built jar, without the modules and libraries that it was made of. */
@@ -36,8 +38,9 @@ class RelocatedBrokerTest {
     private Path folder;
 
     /** The broker has to unpack the batch, and to pack it with the other codec. */
-    @Test
-    void theJarAloneHasTlsYamlAndTheNativeCodecs() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"snappy", "lz4"})
+    void theJarAloneHasTlsYamlAndTheNativeCodecs(String codec) throws Exception {
         Path topic = Files.writeString(folder.resolve("topic.yaml"), """
                 apiVersion: kafka.strimzi.io/v1
                 kind: KafkaTopic
@@ -72,7 +75,7 @@ class RelocatedBrokerTest {
                     "ssl.truststore.password",
                     "secret",
                     "compression.type",
-                    "snappy",
+                    codec,
                     "auto.offset.reset",
                     "earliest");
             try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());

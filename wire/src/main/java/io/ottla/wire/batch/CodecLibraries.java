@@ -1,10 +1,13 @@
 package io.ottla.wire.batch;
 
 import io.ottla.wire.batch.codec.Codec;
+import io.ottla.wire.batch.codec.LegacyLz4;
 import io.ottla.wire.batch.codec.SpareLibraries;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.UnaryOperator;
 
 /**
  * Loads the libraries of the codecs, or tells why one cannot be used. An embedded broker may lack a jar, and native code
@@ -15,27 +18,33 @@ final class CodecLibraries {
 
     static final class Snappy {
         static final Library LIBRARY = load("snappy", "org.xerial.snappy", "snappy-java", "org.xerial.snappy.Snappy");
-        static final Optional<Codec> SPARE = LIBRARY.spareCodec("SnappyCodec");
+        static final Optional<Codec> SPARE = LIBRARY.spare("SnappyCodec");
     }
 
     static final class Lz4 {
         static final Library LIBRARY = load("lz4", "at.yawk.lz4", "lz4-java", "net.jpountz.lz4.LZ4Factory");
+        static final Optional<Codec> SPARE = LIBRARY.spare("Lz4Codec");
+
+        static UnaryOperator<ByteBuffer> legacyFrames() {
+            return LIBRARY.<UnaryOperator<ByteBuffer>>spare("LegacyLz4").orElseGet(() -> new LegacyLz4());
+        }
     }
 
     static final class Zstd {
         static final Library LIBRARY = load("zstd", "com.github.luben", "zstd-jni", "com.github.luben.zstd.Zstd");
-        static final Optional<Codec> SPARE = LIBRARY.spareCodec("ZstdCodec");
+        static final Optional<Codec> SPARE = LIBRARY.spare("ZstdCodec");
     }
 
     record Library(ClassLoader loader, Optional<String> problem) {
-        /** Returns the codec that works with a {@linkplain SpareLibraries spare copy}, if this library is one. */
-        private Optional<Codec> spareCodec(String simpleName) {
+        /** Makes an object of the package of codecs, if this library is a {@linkplain SpareLibraries spare copy}. */
+        @SuppressWarnings("unchecked")
+        private <T> Optional<T> spare(String simpleName) {
             if (loader == OWN) {
                 return Optional.empty();
             }
             try {
                 Class<?> type = loader.loadClass(Codec.class.getPackageName() + "." + simpleName);
-                return Optional.of((Codec) type.getConstructor().newInstance());
+                return Optional.of((T) type.getConstructor().newInstance());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }

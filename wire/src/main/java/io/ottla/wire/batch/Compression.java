@@ -16,7 +16,7 @@ public enum Compression {
     NONE(0, "none", Levels.NONE),
     GZIP(1, "gzip", new Levels(1, 9, -1)),
     SNAPPY(2, "snappy", Levels.NONE),
-    LZ4(3, "lz4", new Levels(1, 17, 9)),
+    LZ4(3, "lz4", new Levels(1, 17, Lz4Codec.FAST_LEVEL)),
     ZSTD(4, "zstd", new Levels(-131_072, 22, 3));
 
     /** The valid levels of a compression. The default may lie outside of the range, as gzip's -1 does. */
@@ -110,7 +110,7 @@ public enum Compression {
             case NONE -> throw new IllegalStateException("there is no codec for uncompressed records");
             case GZIP -> new GzipCodec();
             case SNAPPY -> CodecLibraries.Snappy.SPARE.orElseGet(() -> new SnappyCodec());
-            case LZ4 -> new Lz4Codec(LZ4.defaultLevel());
+            case LZ4 -> CodecLibraries.Lz4.SPARE.orElseGet(() -> new Lz4Codec());
             case ZSTD -> CodecLibraries.Zstd.SPARE.orElseGet(() -> new ZstdCodec());
         };
     }

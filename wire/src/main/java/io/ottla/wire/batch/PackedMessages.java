@@ -33,7 +33,9 @@ public final class PackedMessages implements TimedRecords {
             throw new MalformedMessage("a compressed message has no value");
         }
         boolean isOldLz4 = outer.isV0() && outer.compressionId() == Compression.LZ4.id();
-        return isOldLz4 && Compression.LZ4.missingLibrary().isEmpty() ? LegacyLz4.corrected(value) : value;
+        return isOldLz4 && Compression.LZ4.missingLibrary().isEmpty()
+                ? CodecLibraries.Lz4.legacyFrames().apply(value)
+                : value;
     }
 
     /**

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests a broker that lacks the lz4 library, as an embedded one may, or cannot load the native code of a codec. */
+/** Tests a broker that lacks the lz4 library, or cannot load the native code of a codec. */
 class MissingLibraryTest {
     private static final String HINT = "lz4 records need at.yawk.lz4:lz4-java on the broker's class path";
     private static final String SNAPPY_FALLBACK = "org.xerial.snappy.purejava";

@@ -1,18 +1,18 @@
-package io.ottla.wire.batch;
+package io.ottla.wire.batch.codec;
 
 import java.nio.ByteBuffer;
+import java.util.function.UnaryOperator;
 import net.jpountz.xxhash.XXHashFactory;
 
 /** Corrects LZ4 frames in messages of format v0. Kafka computed their header checksum over the wrong bytes (KIP-57). */
-final class LegacyLz4 {
+public final class LegacyLz4 implements UnaryOperator<ByteBuffer> {
     private static final int FLAGS_AT = 4;
     private static final int HAS_CONTENT_SIZE = 0x08;
     private static final int SHORT_DESCRIPTOR_SIZE = 2;
 
-    private LegacyLz4() {}
-
-    /** A copy of {@code frame} with the checksum that the LZ4 format demands. */
-    static ByteBuffer corrected(ByteBuffer frame) {
+    /** Returns a copy of {@code frame} with the checksum that the LZ4 format demands. */
+    @Override
+    public ByteBuffer apply(ByteBuffer frame) {
         byte[] copy = new byte[frame.remaining()];
         frame.get(frame.position(), copy);
         // A shorter frame has no message, and fails when it is unpacked.

@@ -15,18 +15,10 @@ import net.jpountz.xxhash.XXHashFactory;
  * unpack any frame of independent blocks, and ignores bytes after the frame.
  */
 public final class Lz4Codec implements Codec {
+    /** The library has a fast compressor, and a thorough one with levels. Kafka's default level selects the fast one. */
+    public static final int FAST_LEVEL = 9;
+
     private static final int FRAME_MAGIC = 0x04_22_4D_18;
-
-    private final int fastLevel;
-
-    /**
-     * Creates a codec. The library has two compressors, a fast one and a thorough one with levels.
-     *
-     * @param fastLevel the level that selects the fast compressor
-     */
-    public Lz4Codec(int fastLevel) {
-        this.fastLevel = fastLevel;
-    }
 
     @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
@@ -41,7 +33,7 @@ public final class Lz4Codec implements Codec {
     @Override
     public OutputStream pack(OutputStream sink, int level) throws IOException {
         LZ4Factory factory = LZ4Factory.fastestInstance();
-        LZ4Compressor compressor = level == fastLevel ? factory.fastCompressor() : factory.highCompressor(level);
+        LZ4Compressor compressor = level == FAST_LEVEL ? factory.fastCompressor() : factory.highCompressor(level);
         long unknownSize = -1;
         return new LZ4FrameOutputStream(
                 sink,
