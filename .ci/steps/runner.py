@@ -4,6 +4,7 @@ import contextlib
 import dataclasses
 import fcntl
 import random
+import re
 import shutil
 import threading
 import time
@@ -17,6 +18,8 @@ from sources import Sources, matching
 from step import BACKGROUND_STEPS, PLACES, Due, Step
 
 SHOWN_LINES = 30
+# The first line of a failure, from Maven, ChosenTests.java, javac or Python.
+FAILURE = re.compile(r"\[ERROR]|== failed |(FAIL|ERROR): |.*: (error|warning): ")
 COPIED_BY_BUILD = ("*/src/*/resources/*", "bin/*", "package/image/*", "package/monitoring/*")
 
 
@@ -152,7 +155,7 @@ class Run:
         seconds = round(time.monotonic() - begun_s)
         attempt = dataclasses.replace(attempt, seconds=seconds, **dataclasses.asdict(outcome))
         self.journal.store(attempt)
-        shown = log.read_text(errors="replace").splitlines()[-SHOWN_LINES:] if attempt.has_failed() else []
+        shown = excerpt(log.read_text(errors="replace").splitlines()) if attempt.has_failed() else []
         say(*shown, f"{time.strftime('%H:%M')} {step.name}: {attempt.result} after {seconds} s")
         return attempt
 
@@ -191,6 +194,13 @@ class Run:
             print("  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip())
         passed = sum(self.has_passed(step, sources) for step in steps)
         print(f"{passed} of {len(steps)} steps have passed on the product and the tests of {sources.name}")
+
+
+def excerpt(log: list[str]) -> list[str]:
+    """Returns the first failure of a log, and the log's end. A forge shows only these lines."""
+    head, end = log[:-SHOWN_LINES], log[-SHOWN_LINES:]
+    first = next((number for number, line in enumerate(head) if FAILURE.match(line)), None)
+    return end if first is None else [*head[first:first + SHOWN_LINES], "…", *end]
 
 
 def next_to_start(waiting: list[Step], running: list[Step]) -> Step | None:

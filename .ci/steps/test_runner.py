@@ -47,6 +47,11 @@ class Runner(WithStandIns):
         self.assertEqual(self.seeds, {"one/a": failed})
         self.assertRegex(self.output, "one/a +passed .* earlier failures on the same sources: 1")
 
+    def test_a_failure_is_shown_even_if_much_output_follows_it(self) -> None:
+        self.script("two/c", "seq 100; echo '[ERROR] a.BTest'; echo the cause; seq 200; exit 1")
+        self.long("two")
+        self.assertRegex(self.output, r"(?s)log\n\[ERROR] a.BTest\nthe cause\n.*\n200\n")
+
     def test_no_step_runs_after_a_failed_build(self) -> None:
         self.script("build", "exit 1")
         self.assertEqual(self.long(), (1, ["build"]))
