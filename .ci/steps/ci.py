@@ -9,7 +9,7 @@ from dataclasses import replace
 import times
 from cli import Command, main
 from commands import JUNIT, LINT_JAVA, OPTIONS, SHORT_BUILD, building
-from journal import PASSED, Journal
+from journal import PASSED, Attempt, Journal
 from junit import CHECKOUT
 from placement import has_tier, in_ci, runs_in_ci
 from plan import FIRST_SEED, FORMER_RELEASE, of_parts, with_own_files
@@ -67,10 +67,15 @@ def work(suite: Suite) -> Work:
 
 
 def record_times(journal: Journal, planned: Work) -> None:
-    """Records the times of the last attempt of each step that has passed."""
+    """Records the times of the last attempt of each step that has passed, and has done the work of a fresh clone."""
+
+    def counts(attempt: Attempt) -> bool:
+        log = journal.log_of(attempt)
+        return attempt.result == PASSED and log.exists() and b"Nothing to compile" not in log.read_bytes()
+
     measured = {}
     for name in planned.steps():
-        for attempt in [attempt for attempt in journal.attempts(name) if attempt.result == PASSED][-1:]:
+        for attempt in list(filter(counts, journal.attempts(name)))[-1:]:
             measured[STEP, name] = Time(attempt.seconds, attempt.cpu_seconds)
             kind = QUICK if name in planned.build_steps else FULL
             measured |= {(kind, test): time for test, time in times.read_classes(journal.class_times_of(attempt)).items()}

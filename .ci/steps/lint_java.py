@@ -45,7 +45,9 @@ def property_of(module: str, name: str) -> str:
 def javac_arguments(module: str, files: list[str], output: str) -> list[str]:
     exceptions = property_of(module, "static.analysis.exceptions")
     plugin = property_of(".", "error.prone.arg").replace("${static.analysis.exceptions}", exceptions).strip()
-    return [*JAVAC_OPTIONS, plugin, "-cp", class_path(module), "-d", output, *files]
+    # Maven reports no warning for a file that it has compiled before. A module may lack a folder of its class path.
+    (warnings,) = re.findall("-Xlint:[^<]*", (CHECKOUT / "pom.xml").read_text())
+    return [*JAVAC_OPTIONS, f"{warnings},-path", plugin, "-cp", class_path(module), "-d", output, *files]
 
 
 def by_module(files: list[str]) -> dict[str, list[str]]:

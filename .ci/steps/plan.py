@@ -23,6 +23,8 @@ FORMER_RELEASE = "cdbc2c886"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
 SIZES = ["-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100"]
+# With this variable, a script fails if it cannot install a program. A pass is kept, so it must have tried its part.
+NO_SKIP = "CI=true"
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 CHEAP_SECOND_COMPILER = ["-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500", "-XX:LoopOptsCount=5", "-XX:-DoEscapeAnalysis"]
 
@@ -185,20 +187,21 @@ def of_parts(suite: Suite, short: bool = False) -> list[Step]:
     ]
     return [
         *(short_forms if short else []),
-        of(JUNIT_MODULES, USERS_PROJECTS, script("parts/users-projects", *users_projects(suite))),
-        of(CONSOLE_PAGES, "compat-tests/console/*", script("parts/console", "compat-tests/console/run", places=2)),
-        of(CHART, "compat-tests/chart/*", script("parts/chart", "compat-tests/chart/run", "--short", places=1), IMAGE),
-        of(MONITORING, "compat-tests/monitoring/*", script("parts/monitoring", "compat-tests/monitoring/run", places=1)),
+        of(JUNIT_MODULES, USERS_PROJECTS, users_projects(suite)),
+        of(CONSOLE_PAGES, "compat-tests/console/*", script("parts/console", NO_SKIP, "compat-tests/console/run", places=2)),
+        of(CHART, "compat-tests/chart/*", script("parts/chart", "compat-tests/chart/run", "--short", places=1), IMAGE, MONITORING),
+        of(MONITORING, "compat-tests/monitoring/*", script("parts/monitoring", NO_SKIP, "compat-tests/monitoring/run", places=1)),
         of(DEMO, "*/compat/demo/*", classes("parts/demo", DEMO_TESTS)),
         of(JUNIT_MODULES, "", classes("parts/junit", JUNIT_TESTS)),
     ]
 
 
-def users_projects(suite: Suite) -> list[str]:
-    """Returns the command for the two projects that are built like those of users, and so need Maven."""
+def users_projects(suite: Suite) -> Step:
+    """Returns the step for the two projects that are built like those of users, and so need Maven."""
     names = sorted(Path(file).stem for file in suite.files("junit/projects/src/*Test.java"))
     modules = "junit/projects/oldest-versions,junit/projects/spring-boot-3"
-    return ["mvn", *QUIET, "verify", "-pl", modules, "-am", f"-Dtest={','.join(names)}", "-Dsurefire.failIfNoSpecifiedTests=false"]
+    chosen = ["-Plong", "-pl", modules, "-am", f"-Dtest={','.join(names)}", "-Dsurefire.failIfNoSpecifiedTests=false"]
+    return replace(script("parts/users-projects", "mvn", *QUIET, "verify", *chosen), counts_tests=True)
 
 
 def with_own_files(steps: Iterable[Step]) -> Iterator[Step]:
@@ -228,10 +231,10 @@ def steps() -> list[Step]:
         *on_laptops(suite),
         *of_parts(suite),
         Step("packages/release", lambda _: ["package/test-release"], places=2, reads=ALL_PARTS),
-        reading(Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2), JUNIT_MODULES),
+        reading(Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2), JUNIT_MODULES, PACKAGES),
         replace(script("packages/kinds", "package/test", places=1), reads=ALL_PARTS),
         reading(script("matrix/console", "compat-tests/console/run", "--workday", places=1), CONSOLE_PAGES),
-        reading(Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2), JUNIT_MODULES),
+        reading(Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2), JUNIT_MODULES, PACKAGES),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
     return list(with_own_files(sorted(listed, key=lambda step: -step.places)))

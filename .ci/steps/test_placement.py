@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 import ci
 import plan
 from junit import CHECKOUT
-from placement import DEEP_ONLY, LARGER_IN_LONG, MATRIX_MODULES
+from placement import DEEP_ONLY, LARGER_IN_LONG, MATRIX_MODULES, tiers_of
 from step import Due, Step
 from suite import TEST_ANNOTATION, JavaClass, Suite
 
@@ -59,6 +59,19 @@ class Placement(unittest.TestCase):
             self.assertTrue(test.methods, f"{test.path} has no test method that the plan knows")
             for method, tags in test.methods:
                 self.assertTrue(commands_of(test, method, tags), f"no command runs {test.name}#{method}")
+
+    def test_each_test_of_the_full_tier_runs_before_a_release(self) -> None:
+        for test in SUITE.tests:
+            for method, tags in test.methods:
+                if "full" in tiers_of(test, tags):
+                    self.assertTrue(is_chosen(test, method, tags, IN_CI) or is_chosen(test, method, tags, IN_LONG), test.name)
+
+    def test_each_tag_has_a_form_that_the_plan_reads(self) -> None:
+        for java in SUITE.classes:
+            on_nested_class = re.search(r"(?m)^ +@Tag\(.*\n( +@.*\n)* +[a-z ]*class ", java.text)
+            self.assertIsNone(on_nested_class, f"{java.path}: put the tag on the methods of the nested class")
+            for line in re.findall(r"(?m)^ *@(?:[\w.]+\.)?Tags?\(.*", java.text):
+                self.assertRegex(line, r'^ *@Tag\("\w+"\)$', java.path)
 
     def test_a_test_runs_in_both_commands_only_if_it_does_more_in_the_long_one(self) -> None:
         for test in SUITE.tests:

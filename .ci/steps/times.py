@@ -125,7 +125,8 @@ class Work:
 def verdict(work: Work, times: dict[Key, Time]) -> tuple[bool, str]:
     """Returns whether the work is within the budget, and a text for the user."""
     if names := work.unrecorded(times):
-        return False, f"{TIMES} has no time for {', '.join(names)}. When this run has ended, call '.ci/run --save'"
+        more = f" and {len(names) - 10} more" if len(names) > 10 else ""
+        return False, f"{TIMES} has no time for {', '.join(names[:10])}{more}. When this run has ended, call '.ci/run --save'"
     seconds = work.seconds(times)
     text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s, or 20 minutes on a slow day"
     if seconds <= BUDGET_S:
