@@ -37,11 +37,10 @@ updates:
         patterns: ["*"]
     ignore:
       - dependency-name: io.ottla:*
-      # A new version of Kafka changes the protocol and the settings. Its broker also sets the versions of the next three.
+      # A new version of Kafka changes the protocol and the settings. Its broker also sets the versions of the next two.
       - dependency-name: org.apache.kafka:*
       - dependency-name: com.google.re2j:*
       - dependency-name: org.apache.logging.log4j:*
-      - dependency-name: org.apache.zookeeper:*
       # The parent POM of newer versions is missing.
       - dependency-name: org.apache.camel*
       # Version 3 uses Jackson 3, while Avro needs Jackson 2.

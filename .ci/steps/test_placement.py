@@ -1,4 +1,4 @@
-"""Tests that each test runs in .ci/run, .ci/long or .ci/deep, and that no release goes without the test of a guarantee."""
+"""Tests that each test runs in .ci/run, .ci/long or .ci/deep, and that a release runs each test with @Guarantee."""
 
 import re
 import unittest
@@ -71,7 +71,7 @@ class Placement(unittest.TestCase):
             on_nested_class = re.search(r"(?m)^ +@Tag\(.*\n( +@.*\n)* +[a-z ]*class ", java.text)
             self.assertIsNone(on_nested_class, f"{java.path}: put the tag on the methods of the nested class")
             for line in re.findall(r"(?m)^ *@(?:[\w.]+\.)?Tags?\(.*", java.text):
-                self.assertRegex(line, r'^ *@Tag\("\w+"\)$', java.path)
+                self.assertRegex(line, r'^ *@Tag\("(quick|full|long|matrix|chosen)"\)$', java.path)
 
     def test_a_test_runs_in_both_commands_only_if_it_does_more_in_the_long_one(self) -> None:
         for test in SUITE.tests:

@@ -29,6 +29,8 @@ QUICK_CLASS_S = 2
 # The time that a step needs before its first class.
 STEP_START_S = 5
 
+ADVICE = "Once the steps with these classes have passed, call '.ci/run --save', and commit .ci/saved"
+
 Key = tuple[str, str]
 """The kind and the name of a line."""
 
@@ -126,7 +128,7 @@ def verdict(work: Work, times: dict[Key, Time]) -> tuple[bool, str]:
     """Returns whether the work is within the budget, and a text for the user."""
     if names := work.unrecorded(times):
         more = f" and {len(names) - 10} more" if len(names) > 10 else ""
-        return False, f"{TIMES} has no time for {', '.join(names[:10])}{more}. When this run has ended, call '.ci/run --save'"
+        return False, f"{TIMES} has no time for {', '.join(names[:10])}{more}. {ADVICE}"
     seconds = work.seconds(times)
     text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s, or 20 minutes on a slow day"
     if seconds <= BUDGET_S:

@@ -43,4 +43,5 @@ body:
       label: Report
       description: >-
         Run `bin/ottla report` on the node that has the problem, and attach its zip file (see `docs/report.md`).
+        If the node prints its log in a terminal, paste those lines too.
         Read the file first. It has no secrets and no records, but names hosts, directories, topics, groups and users.
