@@ -5,18 +5,21 @@ import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.streams.StreamsHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.coordinator.group.consumer.change.TopicSearch;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.RightsCheck;
 import io.ottla.broker.coordinator.group.share.StateCalls;
 import io.ottla.broker.coordinator.group.share.StateJob;
 import io.ottla.broker.coordinator.group.streams.CreateInternalTopics;
+import io.ottla.broker.coordinator.regex.RegexQueue;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
@@ -30,6 +33,7 @@ final class GroupWiring implements BrokerPart {
     private final Node node;
     private final ShareStateWiring shareStates;
     private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
+    private final RegexQueue regexes;
 
     /** Set before the coordinators begin. */
     private volatile ControllerAccess cluster;
@@ -37,6 +41,10 @@ final class GroupWiring implements BrokerPart {
     GroupWiring(Node node, PartitionService partitions, ShareStateWiring shareStates) {
         this.node = node;
         this.shareStates = shareStates;
+        // The thread begins with its first task.
+        Threads.Worker matching = node.threads().startWorker("regex");
+        node.parts().add("The matching of regular expressions", matching.end()::run);
+        regexes = new RegexQueue(matching.tasks());
         Settings settings = node.settings();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
@@ -50,19 +58,21 @@ final class GroupWiring implements BrokerPart {
     }
 
     private void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
-        if (effect instanceof StateJob job) {
-            StateCalls.start(job, shareStates.states(), origin::tell);
-        } else if (effect instanceof CreateInternalTopics creation) {
-            creation.carryOut(cluster.commands()::createTopics, origin);
-        } else if (effect instanceof RightsCheck check) {
-            check.carryOut(origin);
-        } else {
-            throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
+        switch (effect) {
+            case StateJob job -> StateCalls.start(job, shareStates.states(), origin::tell);
+            case CreateInternalTopics creation -> creation.carryOut(cluster.commands()::createTopics, origin);
+            case RightsCheck check -> check.carryOut(origin);
+            case TopicSearch search -> search.carryOut(regexes, origin::tell);
+            default -> throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
         }
     }
 
     Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators() {
         return coordinators;
+    }
+
+    RegexQueue regexes() {
+        return regexes;
     }
 
     @Override
@@ -76,7 +86,7 @@ final class GroupWiring implements BrokerPart {
         GroupRequests groups = new GroupRequests(coordinators);
         BrokerConfigs configs = node.settings().configs();
         Supplier<ClusterImage> images = cluster.controller()::image;
-        List<ApiHandler<?, ?>> all = new ArrayList<>(GroupHandlers.of(groups, configs, images));
+        List<ApiHandler<?, ?>> all = new ArrayList<>(GroupHandlers.of(groups, configs, images, regexes));
         all.addAll(StreamsHandlers.of(groups, configs, images));
         return all;
     }

@@ -96,7 +96,7 @@ final class TransactionWiring implements BrokerPart {
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
         return TransactionHandlers.of(
-                transactions, new GroupRequests(groups.coordinators()), cluster.controller()::image);
+                transactions, new GroupRequests(groups.coordinators()), cluster.controller()::image, groups.regexes());
     }
 
     @Override

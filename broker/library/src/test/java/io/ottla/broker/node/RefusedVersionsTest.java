@@ -91,9 +91,9 @@ class RefusedVersionsTest {
                 .create(settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));
-        handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
+        handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image, null));
         handlers.add(StreamsHandlers.of(groups, settings.configs(), controller::image));
-        handlers.add(TransactionHandlers.of(transactions, groups, controller::image));
+        handlers.add(TransactionHandlers.of(transactions, groups, controller::image, null));
         handlers.add(ShareStateHandlers.of(() -> null));
         handlers.add(ControllerHandlers.forVoters(settings, quorum));
         handlers.add(TelemetryHandlers.of(null, new Random(1)));

@@ -6,8 +6,8 @@ import com.google.re2j.PatternSyntaxException;
 /**
  * A regular expression from a client, in the syntax of RE2. It must match a whole topic name or transactional id.
  *
- * <p>The size of an expression is limited, because other clients wait while it is compiled and matched. RE2/J writes
- * repetitions out, so {@code (ab){3}} counts like {@code (ab)(ab)(ab)}.
+ * <p>The size of an expression is limited, because other clients' expressions wait while it is compiled or matched.
+ * RE2/J writes repetitions out, so {@code (ab){3}} counts like {@code (ab)(ab)(ab)}.
  */
 public final class ClientRegex {
     /** The largest {@link #weight} of an expression. It allows a choice between a thousand topic names. */
@@ -63,7 +63,7 @@ public final class ClientRegex {
      * Estimates the size of the expression with its repetitions written out. The estimate is never too low. It may be
      * too high, because the expression is not parsed. A count after a group is taken to repeat all text before it.
      */
-    private static long weight(String regex) {
+    public static long weight(String regex) {
         long sum = 0;
         int lettersInARow = 0;
         for (int i = 0; i < regex.length() && sum <= WEIGHT_MAX; i++) {

@@ -7,6 +7,7 @@ import io.ottla.broker.api.transaction.EndTxnHandler;
 import io.ottla.broker.api.transaction.InitProducerIdHandler;
 import io.ottla.broker.api.transaction.ListTransactionsHandler;
 import io.ottla.broker.coordinator.SingleNode;
+import io.ottla.broker.coordinator.regex.RegexThread;
 import io.ottla.broker.coordinator.transaction.MarkerWriter;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
@@ -36,6 +37,7 @@ public final class TransactionBroker implements MarkerWriter {
     public final MetricsRegistry metrics = new MetricsRegistry();
     public final List<String> markers = new ArrayList<>();
     public final TransactionCoordinators coordinators;
+    public final RegexThread regexThread = new RegexThread();
     public boolean holdMarkers;
     public final InitProducerIdHandler init;
     public final AddPartitionsToTxnHandler addPartitions;
@@ -62,7 +64,7 @@ public final class TransactionBroker implements MarkerWriter {
         end = new EndTxnHandler(coordinators);
         describe = new DescribeTransactionsHandler(coordinators);
         list = new ListTransactionsHandler(
-                coordinators, () -> broker.service.views().current().image());
+                coordinators, () -> broker.service.views().current().image(), regexThread.queue);
         broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) 2));
         broker.createTopic("accounts", 2);
         broker.createTopic("__transaction_state", 3);

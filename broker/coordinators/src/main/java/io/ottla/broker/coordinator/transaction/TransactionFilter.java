@@ -4,28 +4,20 @@ import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionState;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * Selects transactional ids for ListTransactions.
+ * Selects transactional ids for ListTransactions. The request's pattern is applied later, outside the shard.
  *
  * @param producerIds empty for all
  * @param states absent for all. An empty set selects nothing
  * @param longerThanMs the age that a transaction must exceed; negative for no limit. An id whose producer has not begun
  *     a transaction yet also passes this limit
- * @param idFilter tests the transactional id; absent for all
  */
-public record TransactionFilter(
-        Set<Long> producerIds,
-        Optional<Set<TransactionState>> states,
-        long longerThanMs,
-        Optional<Predicate<String>> idFilter) {
+public record TransactionFilter(Set<Long> producerIds, Optional<Set<TransactionState>> states, long longerThanMs) {
 
     boolean test(Transaction transaction, long nowMs) {
         return (producerIds.isEmpty() || producerIds.contains(transaction.producerId()))
                 && states.map(set -> set.contains(transaction.state())).orElse(true)
-                && (longerThanMs < 0 || nowMs - transaction.startedMs() > longerThanMs)
-                && idFilter.map(filter -> filter.test(transaction.transactionalId()))
-                        .orElse(true);
+                && (longerThanMs < 0 || nowMs - transaction.startedMs() > longerThanMs);
     }
 }

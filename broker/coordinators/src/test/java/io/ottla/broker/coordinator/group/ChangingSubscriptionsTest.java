@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests consumer groups whose members change their subscriptions all the time. Topics are also deleted and created
  * again. In the end, each group must have exactly one owner for each partition that its members subscribe to.
+ * With every other seed, the searches by regular expressions take long.
  */
 class ChangingSubscriptionsTest {
     private static final List<String> TOPICS = List.of("a1", "a2", "b1", "b2");
@@ -37,6 +38,7 @@ class ChangingSubscriptionsTest {
     private static void simulate(long seed) {
         Random random = new Random(seed);
         MachineRun run = new MachineRun(seed);
+        run.holdsSearches = seed % 2 == 0;
         Map<String, Uuid> topics = new TreeMap<>();
         Map<String, Integer> partitionCounts = new TreeMap<>();
         List<Member> members = IntStream.range(0, MEMBERS)
@@ -67,10 +69,16 @@ class ChangingSubscriptionsTest {
                 case 6, 7 -> run.advance(random.nextInt(3_000));
                 default -> member.beat();
             }
+            if (step % 20 == 0) {
+                run.finishSearches();
+            }
         }
         for (int round = 0; round < ROUNDS_TO_SETTLE; round++) {
             members.forEach(Member::beat);
             run.advance(5_000);
+            if (round % 3 == 0) {
+                run.finishSearches();
+            }
         }
         topics.forEach((topic, id) -> {
             check(members, "g0", topic, id, partitionCounts.get(topic));

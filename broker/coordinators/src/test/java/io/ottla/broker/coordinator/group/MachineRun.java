@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.group.classic.ClassicSettings;
+import io.ottla.broker.coordinator.group.consumer.change.TopicSearch;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.regex.RegexThread;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
@@ -53,12 +55,13 @@ final class MachineRun {
 
     final List<CoordinatorRecord> log = new ArrayList<>();
 
-    /** The effects that the machine has asked for. The test carries them out. */
+    /** The effects that the machine has asked for. The test carries them out, except for searches of topics. */
     final List<Effect> effects = new ArrayList<>();
 
     private final Map<TimerCommand.Key, Long> timers = new LinkedHashMap<>();
     private final Map<String, Consumer<Object>> parked = new LinkedHashMap<>();
     private final Account noRoom = new StateBudget(0, refused -> {}).open(StateKind.GROUPS);
+    private final RegexThread regexThread = new RegexThread();
     private final GroupCoordinatorKind kind;
     private final ImageBuilder images = new ImageBuilder(ClusterImage.empty("cluster"));
     private ClusterImage image = images.image();
@@ -67,6 +70,9 @@ final class MachineRun {
     private int readTo;
     GroupMachine machine;
     long nowMs = 1_000_000;
+
+    /** If set, searches by regular expressions end only at {@link #finishSearches}. */
+    boolean holdsSearches;
 
     MachineRun(long seed) {
         this(seed, CONFIGS);
@@ -210,7 +216,7 @@ final class MachineRun {
                 case TimerCommand.Cancel cancel -> timers.remove(cancel.key());
             }
         }
-        effects.addAll(decision.effects());
+        decision.effects().forEach(this::carryOut);
         for (Wake<ApiMessage> wake : decision.wakes()) {
             Consumer<Object> waiter = parked.remove(wake.waiterKey());
             if (waiter != null) {
@@ -229,6 +235,21 @@ final class MachineRun {
             }
             case Outcome.Nothing<ApiMessage> nothing -> {}
         }
+    }
+
+    private void carryOut(Effect effect) {
+        if (effect instanceof TopicSearch search) {
+            search.carryOut(regexThread.queue, this::report);
+            if (!holdsSearches) {
+                finishSearches();
+            }
+        } else {
+            effects.add(effect);
+        }
+    }
+
+    void finishSearches() {
+        regexThread.finish();
     }
 
     // Time.

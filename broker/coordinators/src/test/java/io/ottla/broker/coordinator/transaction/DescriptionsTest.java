@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
  * as all did before KIP-890. {@code P0} is partition 0 of the topic {@code accounts}.
  */
 class DescriptionsTest {
-    private static final TransactionFilter ALL =
-            new TransactionFilter(Set.of(), Optional.empty(), -1, Optional.empty());
+    private static final TransactionFilter ALL = new TransactionFilter(Set.of(), Optional.empty(), -1);
 
     private final CoordinatorRun run = new CoordinatorRun(2);
 
@@ -76,23 +75,16 @@ class DescriptionsTest {
     }
 
     @Test
-    void filtersSelectByTransactionalIdStateAndProducer() {
+    void filtersSelectByStateAndProducer() {
         ProducerIdAndEpoch other = init("other");
         run.ongoing(OLD);
 
         assertThat(listed(ALL)).containsExactly("other", ID);
-        assertThat(listed(new TransactionFilter(Set.of(other.id()), Optional.empty(), -1, Optional.empty())))
+        assertThat(listed(new TransactionFilter(Set.of(other.id()), Optional.empty(), -1)))
                 .containsExactly("other");
-        assertThat(listed(new TransactionFilter(
-                        Set.of(), Optional.of(EnumSet.of(TransactionState.ONGOING)), -1, Optional.empty())))
+        assertThat(listed(new TransactionFilter(Set.of(), Optional.of(EnumSet.of(TransactionState.ONGOING)), -1)))
                 .containsExactly(ID);
-        assertThat(listed(new TransactionFilter(
-                        Set.of(), Optional.of(EnumSet.noneOf(TransactionState.class)), -1, Optional.empty())))
-                .isEmpty();
-        assertThat(listed(
-                        new TransactionFilter(Set.of(), Optional.empty(), -1, Optional.of(id -> id.startsWith("oth")))))
-                .containsExactly("other");
-        assertThat(listed(new TransactionFilter(Set.of(), Optional.empty(), -1, Optional.of("th"::equals))))
+        assertThat(listed(new TransactionFilter(Set.of(), Optional.of(EnumSet.noneOf(TransactionState.class)), -1)))
                 .isEmpty();
     }
 
@@ -102,9 +94,9 @@ class DescriptionsTest {
         init("other");
         run.ongoing(OLD);
         run.nowMs += 500;
-        assertThat(listed(new TransactionFilter(Set.of(), Optional.empty(), 499, Optional.empty())))
+        assertThat(listed(new TransactionFilter(Set.of(), Optional.empty(), 499)))
                 .containsExactly("other", ID);
-        assertThat(listed(new TransactionFilter(Set.of(), Optional.empty(), 500, Optional.empty())))
+        assertThat(listed(new TransactionFilter(Set.of(), Optional.empty(), 500)))
                 .containsExactly("other");
     }
 }

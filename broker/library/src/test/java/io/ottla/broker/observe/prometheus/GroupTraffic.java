@@ -59,7 +59,8 @@ final class GroupTraffic {
                 new ConsumerGroupHeartbeatHandler(
                         groups,
                         new ConsumerProtocol(
-                                true, () -> broker.service.views().current().image())),
+                                true, () -> broker.service.views().current().image()),
+                        null),
                 1,
                 new ConsumerGroupHeartbeatRequest()
                         .groupId("together")

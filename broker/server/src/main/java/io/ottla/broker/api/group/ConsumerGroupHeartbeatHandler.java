@@ -1,5 +1,9 @@
 package io.ottla.broker.api.group;
 
+import io.ottla.broker.coordinator.group.consumer.InvalidRegexHeartbeat;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.regex.RegexQueue;
+import io.ottla.broker.coordinator.regex.RegexSearch;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -10,20 +14,25 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * ConsumerGroupHeartbeat, versions 0 and 1: members of the consumer protocol join a group, stay in it and leave it
- * (KIP-848). The group's coordinator answers.
+ * (KIP-848). The group's coordinator answers. A regular expression in the request is compiled first, by the {@link
+ * RegexQueue}.
  */
 public final class ConsumerGroupHeartbeatHandler
         implements ApiHandler<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
     private final GroupRequests groups;
     private final ConsumerProtocol protocol;
+    private final RegexQueue regexes;
 
-    public ConsumerGroupHeartbeatHandler(GroupRequests groups, ConsumerProtocol protocol) {
+    public ConsumerGroupHeartbeatHandler(GroupRequests groups, ConsumerProtocol protocol, RegexQueue regexes) {
         this.groups = groups;
         this.protocol = protocol;
+        this.regexes = regexes;
     }
 
     @Override
@@ -54,15 +63,48 @@ public final class ConsumerGroupHeartbeatHandler
             RequestContext context,
             ConsumerGroupHeartbeatRequest request,
             Responder<ConsumerGroupHeartbeatResponse> responder) {
-        groups.ask(
-                context,
-                request.groupId(),
-                request,
-                new GroupRequests.Answering<>(
-                        ConsumerGroupHeartbeatResponse.class,
-                        error -> failed(error),
-                        ConsumerGroupHeartbeatResponse::errorMessage,
-                        responder::send));
+        var answering = new GroupRequests.Answering<>(
+                ConsumerGroupHeartbeatResponse.class,
+                error -> failed(error),
+                ConsumerGroupHeartbeatResponse::errorMessage,
+                responder::send);
+        String regex = request.subscribedTopicRegex();
+        if (regex == null || regex.isEmpty() || request.memberEpoch() < 0) {
+            groups.ask(context, request.groupId(), request, answering);
+        } else {
+            checkAndAsk(context, request, answering);
+        }
+    }
+
+    private void checkAndAsk(
+            RequestContext context,
+            ConsumerGroupHeartbeatRequest request,
+            GroupRequests.Answering<ConsumerGroupHeartbeatResponse> answering) {
+        String regex = request.subscribedTopicRegex();
+        GroupCommand.Caller caller = GroupRequests.caller(context);
+        regexes.submit(RegexSearch.of(caller.client(), regex, List.of()), new RegexSearch.Listener() {
+            @Override
+            public void found(Map<String, RegexSearch.Found> byRegex) {
+                RegexSearch.Found found = byRegex.get(regex);
+                if (found.isValid()) {
+                    groups.ask(context, request.groupId(), request, answering);
+                } else {
+                    var invalid = new InvalidRegexHeartbeat(
+                            new GroupCommand.Request<>(caller, request),
+                            found.failure().orElseThrow());
+                    groups.ask(request.groupId(), invalid, answering);
+                }
+            }
+
+            @Override
+            public void dropped() {
+                // Clients repeat the heartbeat after this error.
+                answering
+                        .send()
+                        .accept(failed(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)
+                                .errorMessage("Too many regular expressions wait to be matched."));
+            }
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.group;
 
+import io.ottla.broker.coordinator.regex.RegexQueue;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
@@ -11,7 +12,7 @@ public final class GroupHandlers {
     private GroupHandlers() {}
 
     public static List<ApiHandler<?, ?>> of(
-            GroupRequests groups, BrokerConfigs configs, Supplier<ClusterImage> images) {
+            GroupRequests groups, BrokerConfigs configs, Supplier<ClusterImage> images, RegexQueue regexes) {
         List<?> protocols = (List<?>) configs.get("group.coordinator.rebalance.protocols");
         ConsumerProtocol consumerProtocol = new ConsumerProtocol(protocols.contains("consumer"), images);
         return List.of(
@@ -25,7 +26,7 @@ public final class GroupHandlers {
                 new SyncGroupHandler(groups),
                 new HeartbeatHandler(groups),
                 new LeaveGroupHandler(groups),
-                new ConsumerGroupHeartbeatHandler(groups, consumerProtocol),
+                new ConsumerGroupHeartbeatHandler(groups, consumerProtocol, regexes),
                 new ConsumerGroupDescribeHandler(groups, consumerProtocol));
     }
 }

@@ -1,8 +1,11 @@
 package io.ottla.broker.api.transaction;
 
+import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.coordinator.orphan.OrphanField;
 import io.ottla.broker.coordinator.orphan.OrphanJudge;
 import io.ottla.broker.coordinator.orphan.Question;
+import io.ottla.broker.coordinator.regex.RegexQueue;
+import io.ottla.broker.coordinator.regex.RegexSearch;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
@@ -12,7 +15,6 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
-import io.ottla.broker.text.ClientRegex;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClusterImage;
@@ -24,24 +26,29 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * ListTransactions, versions 0 to 2: lists the transactional ids that this broker coordinates (KIP-664, KIP-994,
- * KIP-1152). Filters are states, producer ids, a duration, and a pattern for the whole transactional id.
+ * KIP-1152). Filters are states, producer ids, a duration, and a pattern for the whole transactional id. The {@link
+ * RegexQueue} matches the pattern against the ids that have passed the other filters.
  *
  * <p>Other brokers use this API to ask about transactions that are open for long: see {@link OrphanField}.
  */
 public final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest, ListTransactionsResponse> {
     private final TransactionCoordinators transactions;
     private final Supplier<ClusterImage> images;
+    private final RegexQueue regexes;
 
-    public ListTransactionsHandler(TransactionCoordinators transactions, Supplier<ClusterImage> images) {
+    public ListTransactionsHandler(
+            TransactionCoordinators transactions, Supplier<ClusterImage> images, RegexQueue regexes) {
         this.transactions = transactions;
         this.images = images;
+        this.regexes = regexes;
     }
 
     @Override
@@ -68,7 +75,7 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
             RequestContext context, ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
         Optional<List<Question>> questions = OrphanField.questionsIn(request);
         if (questions.isEmpty()) {
-            list(request, responder);
+            list(context, request, responder);
             return;
         }
         OrphanJudge.answer(
@@ -79,41 +86,56 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
                         answers.map(OrphanField::response).orElse(failed(ErrorCode.COORDINATOR_NOT_AVAILABLE))));
     }
 
-    private void list(ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
+    private void list(
+            RequestContext context, ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
         Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
         List<String> unknown = new ArrayList<>();
         for (String name : request.stateFilters()) {
             TransactionState.named(name).ifPresentOrElse(states::add, () -> unknown.add(name));
         }
-        Optional<Predicate<String>> idFilter;
-        try {
-            idFilter = idFilter(request.transactionalIdPattern());
-        } catch (ClientRegex.Unusable e) {
-            responder.send(failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
-            return;
-        }
         TransactionFilter filter = new TransactionFilter(
                 new LinkedHashSet<>(request.producerIdFilters()),
                 request.stateFilters().isEmpty() ? Optional.empty() : Optional.of(states),
-                request.durationFilter(),
-                idFilter);
-        transactions.list(filter, outcomes -> responder.send(merge(unknown, outcomes)), responder::fail);
+                request.durationFilter());
+        String pattern = request.transactionalIdPattern();
+        Consumer<ListTransactionsResponse> whenListed = pattern == null || pattern.isEmpty()
+                ? responder::send
+                : listed -> sendMatching(context, pattern, listed, responder);
+        transactions.list(filter, outcomes -> whenListed.accept(merge(unknown, outcomes)), responder::fail);
     }
 
-    private static Optional<Predicate<String>> idFilter(String text) throws ClientRegex.Unusable {
-        if (text == null || text.isEmpty()) {
-            return Optional.empty();
-        }
-        ClientRegex pattern = ClientRegex.of(text);
-        return Optional.of(id -> matches(pattern, id));
+    /** An invalid pattern is reported even if a coordinator has failed. */
+    private void sendMatching(
+            RequestContext context,
+            String pattern,
+            ListTransactionsResponse listed,
+            Responder<ListTransactionsResponse> responder) {
+        List<String> ids = listed.transactionStates().stream()
+                .map(ListTransactionsResponse.TransactionState::transactionalId)
+                .toList();
+        regexes.submit(
+                RegexSearch.of(GroupRequests.caller(context).client(), pattern, ids), new RegexSearch.Listener() {
+                    @Override
+                    public void found(Map<String, RegexSearch.Found> byRegex) {
+                        RegexSearch.Found found = byRegex.get(pattern);
+                        responder.send(
+                                found.isValid()
+                                        ? only(found.names(), listed)
+                                        : failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
+                    }
+
+                    @Override
+                    public void dropped() {
+                        // Clients repeat the request after this error.
+                        responder.send(failed(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
+                    }
+                });
     }
 
-    private static boolean matches(ClientRegex pattern, String id) {
-        try {
-            return pattern.matches(id);
-        } catch (ClientRegex.Unusable tooDeep) {
-            return false;
-        }
+    private static ListTransactionsResponse only(Set<String> ids, ListTransactionsResponse listed) {
+        return listed.transactionStates(listed.transactionStates().stream()
+                .filter(state -> ids.contains(state.transactionalId()))
+                .toList());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.ottla.broker.api.transaction;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.group.TxnOffsetCommitHandler;
 import io.ottla.broker.coordinator.guard.TransactionParts;
+import io.ottla.broker.coordinator.regex.RegexQueue;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.controller.image.ClusterImage;
@@ -14,7 +15,7 @@ public final class TransactionHandlers {
     private TransactionHandlers() {}
 
     public static List<ApiHandler<?, ?>> of(
-            TransactionParts parts, GroupRequests groups, Supplier<ClusterImage> images) {
+            TransactionParts parts, GroupRequests groups, Supplier<ClusterImage> images, RegexQueue regexes) {
         TransactionCoordinators transactions = parts.coordinators();
         return List.of(
                 new InitProducerIdHandler(parts.producerIds(), transactions),
@@ -24,6 +25,6 @@ public final class TransactionHandlers {
                 new EndTxnHandler(transactions),
                 new WriteTxnMarkersHandler(parts.markers()),
                 new DescribeTransactionsHandler(transactions),
-                new ListTransactionsHandler(transactions, images));
+                new ListTransactionsHandler(transactions, images, regexes));
     }
 }

@@ -24,7 +24,7 @@ class ConsumerProtocolTest {
 
     private void assertRefusal(boolean enabled, ErrorCode refusal) {
         ConsumerProtocol protocol = new ConsumerProtocol(enabled, controller::image);
-        assertThat(new ConsumerGroupHeartbeatHandler(null, protocol).refusal(new ConsumerGroupHeartbeatRequest()))
+        assertThat(new ConsumerGroupHeartbeatHandler(null, protocol, null).refusal(new ConsumerGroupHeartbeatRequest()))
                 .isEqualTo(refusal);
         assertThat(new ConsumerGroupDescribeHandler(null, protocol).refusal(new ConsumerGroupDescribeRequest()))
                 .isEqualTo(refusal);

@@ -8,6 +8,7 @@ import io.ottla.wire.message.DescribeTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests ListTransactions and DescribeTransactions. */
@@ -15,7 +16,10 @@ class ListTransactionsTest {
     private final TransactionBroker transactions = new TransactionBroker();
 
     private ListTransactionsResponse list(int version, ListTransactionsRequest request) {
-        return transactions.broker.call(transactions.list, version, request);
+        var answered = transactions.broker.send(transactions.list, version, request);
+        transactions.broker.settle();
+        transactions.regexThread.finish();
+        return answered.response();
     }
 
     private static List<String> ids(ListTransactionsResponse response) {
@@ -43,6 +47,36 @@ class ListTransactionsTest {
                 .isEmpty();
         assertThat(ids(list(0, new ListTransactionsRequest().producerIdFilters(List.of(3L)))))
                 .isEmpty();
+    }
+
+    @Test
+    void noShardCompilesOrMatchesThePattern() {
+        transactions.init(5);
+        var valid = transactions.broker.send(
+                transactions.list, 2, new ListTransactionsRequest().transactionalIdPattern("t.*"));
+        var invalid = transactions.broker.send(
+                transactions.list, 2, new ListTransactionsRequest().transactionalIdPattern("("));
+        transactions.broker.settle();
+        assertThat(List.of(valid, invalid)).noneMatch(answered -> answered.isAnswered());
+
+        transactions.regexThread.finish();
+        assertThat(ids(valid.response())).containsExactly("transfer Empty 4000");
+        assertThat(invalid.response().errorCode()).isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION.code());
+    }
+
+    @Test
+    void aFloodOfPatternsIsToldToAskAgain() {
+        var request = new ListTransactionsRequest().transactionalIdPattern("x{1000}y{400}");
+        var all = IntStream.range(0, 200)
+                .mapToObj(i -> transactions.broker.send(transactions.list, 2, request))
+                .toList();
+        transactions.broker.settle();
+        transactions.regexThread.finish();
+
+        assertThat(all)
+                .extracting(answered -> ErrorCode.forCode(answered.response().errorCode()))
+                .startsWith(ErrorCode.NONE)
+                .endsWith(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
     @Test

@@ -56,14 +56,16 @@ final class ConsumerGroupHeartbeats {
         this.removals = removals;
     }
 
-    CoordinatorDecision<GroupEvent, ApiMessage> decide(Request<ConsumerGroupHeartbeatRequest> request, long nowMs) {
+    /** @param ofRegex the refusal of the request's regular expression; empty if that is valid or absent */
+    CoordinatorDecision<GroupEvent, ApiMessage> decide(
+            Request<ConsumerGroupHeartbeatRequest> request, Optional<Refusal> ofRegex, long nowMs) {
         ConsumerGroupHeartbeatRequest message = request.message();
         Optional<Refusal> invalid = HeartbeatRules.check(
                 message, request.caller().apiVersion(), groups.settings().assignors());
         if (invalid.isPresent()) {
             return refuse(invalid.get());
         }
-        return message.memberEpoch() < 0 ? leave(message, nowMs) : stay(message, request.caller(), nowMs);
+        return message.memberEpoch() < 0 ? leave(message, nowMs) : stay(message, request.caller(), ofRegex, nowMs);
     }
 
     private static CoordinatorDecision<GroupEvent, ApiMessage> refuse(Refusal refusal) {
@@ -73,16 +75,20 @@ final class ConsumerGroupHeartbeats {
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> stay(
-            ConsumerGroupHeartbeatRequest message, Caller caller, long nowMs) {
+            ConsumerGroupHeartbeatRequest message, Caller caller, Optional<Refusal> ofRegex, long nowMs) {
         Draft draft = new Draft(nowMs);
         return switch (lookup.find(message.groupId(), message.memberEpoch() == 0, draft)) {
             case GroupLookup.NotFound none -> refuse(none.refusal());
-            case GroupLookup.Found found -> stay(found.group(), message, caller, draft);
+            case GroupLookup.Found found -> stay(found.group(), message, caller, ofRegex, draft);
         };
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> stay(
-            ConsumerGroup group, ConsumerGroupHeartbeatRequest message, Caller caller, Draft draft) {
+            ConsumerGroup group,
+            ConsumerGroupHeartbeatRequest message,
+            Caller caller,
+            Optional<Refusal> ofRegex,
+            Draft draft) {
         if (isFull(group, message.memberId())) {
             return refuse(new Refusal(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
@@ -91,7 +97,10 @@ final class ConsumerGroupHeartbeats {
         String memberId = message.memberId().isEmpty() ? newMemberIds.get() : message.memberId();
         return switch (MemberAdmission.of(group, memberId, message)) {
             case MemberAdmission.Refused refused -> refuse(refused.refusal());
-            case MemberAdmission.Admitted admitted -> update(group, admitted, message, caller, draft);
+            case MemberAdmission.Admitted admitted ->
+                ofRegex.isPresent() && group.subscriptions().membersWanting(message.subscribedTopicRegex()) == 0
+                        ? refuse(ofRegex.get())
+                        : update(group, admitted, message, caller, draft);
         };
     }
 

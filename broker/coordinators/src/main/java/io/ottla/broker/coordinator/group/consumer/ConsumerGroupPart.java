@@ -183,13 +183,15 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand.OfPart command, long nowMs) {
-        return lookups.decide((RegexLookups.Matches) command, nowMs);
+        return command instanceof InvalidRegexHeartbeat invalid
+                ? heartbeats.decide(invalid.request(), Optional.of(invalid.refusal()), nowMs)
+                : lookups.decide((RegexLookups.Matches) command, nowMs);
     }
 
     /** Decides on a heartbeat of the consumer protocol, which may create its group. */
     CoordinatorDecision<GroupEvent, ApiMessage> consumerGroupHeartbeat(
             GroupCommand.Request<ConsumerGroupHeartbeatRequest> request, long nowMs) {
-        return heartbeats.decide(request, nowMs);
+        return heartbeats.decide(request, Optional.empty(), nowMs);
     }
 
     /** Describes the groups that the request names. Unknown groups get an error. */

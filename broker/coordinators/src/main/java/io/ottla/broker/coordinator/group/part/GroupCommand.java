@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.part;
 
+import io.ottla.broker.coordinator.regex.RegexSearch;
 import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
@@ -57,5 +58,9 @@ public sealed interface GroupCommand {
     record Caller(String clientId, String clientHost, short apiVersion, TopicRights visibleTopics) {
         /** The topics of a client that may see all. */
         public static final TopicRights ALL_TOPICS = topic -> true;
+
+        public RegexSearch.Client client() {
+            return new RegexSearch.Client(clientHost, clientId);
+        }
     }
 }

@@ -6,20 +6,25 @@ import io.ottla.broker.coordinator.group.classic.ClassicSettings;
 import io.ottla.broker.coordinator.group.classic.GroupConversion;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
+import io.ottla.broker.coordinator.group.consumer.change.TopicSearch;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupSettings;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.MigrationPolicy;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Request;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.TopicsChanged;
+import io.ottla.broker.coordinator.regex.RegexThread;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
+import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
+import io.ottla.broker.text.ClientRegex;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
@@ -52,6 +57,7 @@ final class TestCoordinator {
     private final Map<TimerCommand.Key, Long> timers = new LinkedHashMap<>();
     private final List<LoggedRecords> log = new ArrayList<>();
     private final Set<String> hidden = new HashSet<>();
+    private final RegexThread regexThread = new RegexThread();
     private final ConsumerGroupSettings settings;
     private final GroupTiming timing;
     private Consumer<TestCoordinator> afterEvent = coordinator -> {};
@@ -60,6 +66,7 @@ final class TestCoordinator {
     private ConsumerGroupPart part;
     private final ClassicGroups classicGroups = new ClassicGroups();
     private TestTopics topics = TestTopics.NONE;
+    private boolean holdsSearches;
     private int memberIds;
     private long nowMs = 1_000_000;
 
@@ -154,14 +161,34 @@ final class TestCoordinator {
 
     private CoordinatorDecision<GroupEvent, ApiMessage> decide(Caller caller, ApiMessage message) {
         return switch (message) {
-            case ConsumerGroupHeartbeatRequest request ->
-                part.consumerGroupHeartbeat(new Request<>(caller, request), nowMs);
+            case ConsumerGroupHeartbeatRequest request -> decide(new Request<>(caller, request));
             case JoinGroupRequest request -> part.joinGroup(new Request<>(caller, request), nowMs);
             case SyncGroupRequest request -> part.syncGroup(new Request<>(caller, request), nowMs);
             case HeartbeatRequest request -> part.heartbeat(new Request<>(caller, request), nowMs);
             case LeaveGroupRequest request -> part.leaveGroup(new Request<>(caller, request), nowMs);
             default -> throw new IllegalArgumentException("no test sends " + message);
         };
+    }
+
+    /** Checks the regular expression first, as the request's handler does. */
+    private CoordinatorDecision<GroupEvent, ApiMessage> decide(Request<ConsumerGroupHeartbeatRequest> request) {
+        try {
+            if (request.message().subscribedTopicRegex() != null) {
+                ClientRegex.of(request.message().subscribedTopicRegex());
+            }
+            return part.consumerGroupHeartbeat(request, nowMs);
+        } catch (ClientRegex.Unusable invalid) {
+            return part.decide(new InvalidRegexHeartbeat(request, invalid.getMessage()), nowMs);
+        }
+    }
+
+    /** From now on, searches by regular expressions end only at {@link #finishSearches}. */
+    void holdSearches() {
+        holdsSearches = true;
+    }
+
+    void finishSearches() {
+        regexThread.finish();
     }
 
     ClassicGroups classicGroups() {
@@ -210,6 +237,17 @@ final class TestCoordinator {
         decision.timers().forEach(this::apply);
         if (!decision.events().isEmpty()) {
             assertThat(replayed).hasToString(live.toString());
+        }
+        for (Effect effect : decision.effects()) {
+            ConsumerGroupPart origin = part;
+            ((TopicSearch) effect).carryOut(regexThread.queue, matches -> {
+                if (origin.equals(part)) {
+                    carryOut(part.decide((GroupCommand.OfPart) matches, nowMs));
+                }
+            });
+            if (!holdsSearches) {
+                finishSearches();
+            }
         }
     }
 

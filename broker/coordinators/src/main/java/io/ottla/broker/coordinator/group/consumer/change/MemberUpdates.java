@@ -57,12 +57,6 @@ public final class MemberUpdates {
         MemberMetadata before = change.before().metadata();
         MemberMetadata after = change.after().metadata();
         RegexChange regex = RegexChange.of(group, before, after);
-        if (regex.isNew()) {
-            Optional<Refusal> invalid = RegexChange.check(after.topicRegex());
-            if (invalid.isPresent()) {
-                return new Refused(invalid.get());
-            }
-        }
         change.replaced().ifPresent(replaced -> {
             draft.happens(replace(group, replaced, change.before()));
             draft.timers().addAll(ConsumerGroupTimer.cancelAll(group.groupId(), replaced.memberId()));

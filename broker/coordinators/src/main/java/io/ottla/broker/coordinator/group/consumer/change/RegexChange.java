@@ -4,11 +4,7 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
-import io.ottla.broker.coordinator.group.part.Refusal;
-import io.ottla.broker.text.ClientRegex;
-import io.ottla.wire.api.ErrorCode;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * How an update of a member changes the regular expression for its topics.
@@ -35,17 +31,5 @@ record RegexChange(boolean happened, boolean isSettled, boolean isNew, List<Grou
         boolean isSettled =
                 !after.hasRegex() || (!isNew && subscriptions.resolved(regex).isPresent());
         return new RegexChange(true, isSettled, isNew, events);
-    }
-
-    /** Checks that the expression is valid. */
-    static Optional<Refusal> check(String regex) {
-        try {
-            ClientRegex.of(regex);
-            return Optional.empty();
-        } catch (ClientRegex.Unusable unusable) {
-            return Optional.of(new Refusal(
-                    ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "Invalid regular expression \"" + regex + "\": " + unusable.getMessage()));
-        }
     }
 }

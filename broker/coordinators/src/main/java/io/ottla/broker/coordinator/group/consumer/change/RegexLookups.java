@@ -9,21 +9,14 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupType;
-import io.ottla.broker.coordinator.group.part.RightsCheck;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
-import io.ottla.broker.text.ClientRegex;
 import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the topics that match the regular expressions of a group. An expression must match the whole name. All
@@ -31,12 +24,11 @@ import org.slf4j.LoggerFactory;
  * shard. Reads the {@link ConsumerGroups}, but does not change them.
  *
  * <p>A heartbeat is answered before the lookup that it causes. The lookup may take long, since it matches each
- * expression against each topic. {@link ClientRegex} limits the cost of a single match.
+ * expression against each topic. So it is an effect, {@link TopicSearch}, whose result comes back as {@link Matches}.
+ * Nothing here waits for that result. If it is lost, the next heartbeat causes another lookup.
  */
 public final class RegexLookups {
     static final long INTERVAL_MIN_MS = 10_000;
-
-    private static final Logger LOG = LoggerFactory.getLogger(RegexLookups.class);
 
     private final ConsumerGroups groups;
     /**
@@ -51,13 +43,6 @@ public final class RegexLookups {
         @Override
         public GroupType type() {
             return GroupType.CONSUMER;
-        }
-
-        private Matches only(Predicate<String> isVisible) {
-            Map<String, SortedSet<String>> visible = new HashMap<>();
-            topics.forEach((regex, names) -> visible.put(
-                    regex, new TreeSet<>(names.stream().filter(isVisible).toList())));
-            return new Matches(groupId, visible, topicsVersion);
         }
     }
 
@@ -108,38 +93,40 @@ public final class RegexLookups {
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(ConsumerGroupTimer.RegexLookup lookup, long nowMs) {
         return groups.find(lookup.groupId())
                 .filter(group -> !isTooEarly(group, nowMs))
-                .map(group -> decide(group, lookup.caller(), nowMs))
+                .filter(group -> !group.subscriptions().regexes().isEmpty())
+                .map(group -> search(group, lookup.caller()))
                 .orElseGet(CoordinatorDecision::nothing);
     }
 
-    private CoordinatorDecision<GroupEvent, ApiMessage> decide(ConsumerGroup group, Caller caller, long nowMs) {
-        Map<String, SortedSet<String>> topics = new HashMap<>();
-        group.subscriptions().regexes().keySet().forEach(regex -> topics.put(regex, topicsOf(regex)));
-        Matches all = new Matches(group.groupId(), topics, groups.topics().version());
-        Predicate<String> isVisible = topic -> mayDescribe.test(caller, topic);
-        return caller.visibleTopics()
-                .elsewhere()
-                .map(threads -> CoordinatorDecision.<GroupEvent, ApiMessage>nothing()
-                        .withEffects(List.of(new RightsCheck(threads, () -> all.only(isVisible)))))
-                .orElseGet(() -> resolve(group, all.only(isVisible), nowMs));
+    private CoordinatorDecision<GroupEvent, ApiMessage> search(ConsumerGroup group, Caller caller) {
+        List<String> regexes = List.copyOf(group.subscriptions().regexes().keySet());
+        return CoordinatorDecision.<GroupEvent, ApiMessage>nothing()
+                .withEffects(List.of(new TopicSearch(group.groupId(), regexes, groups.topics(), caller, mayDescribe)));
     }
 
-    /** Ends a lookup that has waited for an authorizer. It is dropped if the group has got a new expression meanwhile. */
+    /**
+     * Ends a lookup. The subscriptions may have changed meanwhile. An expression that the group has lost is left out,
+     * and one that it has gained waits for the next lookup.
+     */
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(Matches matches, long nowMs) {
         return groups.find(matches.groupId())
                 .filter(group -> !isTooEarly(group, nowMs))
-                .filter(group -> matches.topics()
-                        .keySet()
-                        .containsAll(group.subscriptions().regexes().keySet()))
+                .filter(group -> !stillWanted(group, matches).isEmpty())
                 .map(group -> resolve(group, matches, nowMs))
                 .orElseGet(CoordinatorDecision::nothing);
+    }
+
+    private static List<String> stillWanted(ConsumerGroup group, Matches matches) {
+        return group.subscriptions().regexes().keySet().stream()
+                .filter(matches.topics()::containsKey)
+                .toList();
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> resolve(ConsumerGroup group, Matches matches, long nowMs) {
         List<GroupEvent> events = new ArrayList<>();
         Subscriptions.Copy wanted = group.subscriptions().copy();
         boolean hasChanged = false;
-        for (String regex : group.subscriptions().regexes().keySet()) {
+        for (String regex : stillWanted(group, matches)) {
             ResolvedRegex resolved = new ResolvedRegex(matches.topics().get(regex), matches.topicsVersion(), nowMs);
             // A first lookup counts even without matches: the member may have left other topics for this expression.
             hasChanged |= !wanted.resolved(regex).map(ResolvedRegex::topics).equals(Optional.of(resolved.topics()));
@@ -153,28 +140,5 @@ public final class RegexLookups {
         }
         return new CoordinatorDecision<>(
                 events, CoordinatorDecision.<GroupEvent, ApiMessage>nothing().outcome(), List.of(), List.of());
-    }
-
-    private SortedSet<String> topicsOf(String regex) {
-        try {
-            return matching(ClientRegex.of(regex));
-        } catch (ClientRegex.Unusable unusable) {
-            // For example, a valid expression can need too much stack for a match.
-            LOG.warn(
-                    "A consumer group's regular expression of {} characters matches no topics, since it failed: {}",
-                    regex.length(),
-                    unusable.getMessage());
-            return new TreeSet<>();
-        }
-    }
-
-    private SortedSet<String> matching(ClientRegex pattern) throws ClientRegex.Unusable {
-        SortedSet<String> matching = new TreeSet<>();
-        for (String name : groups.topics().names()) {
-            if (pattern.matches(name)) {
-                matching.add(name);
-            }
-        }
-        return matching;
     }
 }

@@ -1,14 +1,25 @@
-package io.ottla.broker.coordinator.group.consumer.change;
+package io.ottla.broker.coordinator.regex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests which regular expressions a member may subscribe to. */
-class RegexChangeTest {
+class RegexValidityTest {
+    private static Optional<String> check(String regex) {
+        RegexThread thread = new RegexThread();
+        SearchOutcome outcome = new SearchOutcome();
+        thread.queue.submit(RegexSearch.of(new RegexSearch.Client("host", "client"), regex, List.of()), outcome);
+        thread.finish();
+        RegexSearch.Found found = outcome.found.get(regex);
+        assertThat(found.isValid()).isEqualTo(found.failure().isEmpty());
+        return found.failure();
+    }
+
     /** These expressions could exhaust the stack or the heap, and so end the broker. */
     @Test
     void expensiveExpressionsAreRefused() {
@@ -26,8 +37,7 @@ class RegexChangeTest {
                 "(?:a{1000}[(]){1000}",
                 "(?:a{1000}\\Q(\\E){1000}",
                 "(?:a{1000})\\Q\\E{1000}");
-        assertThat(regexes)
-                .allSatisfy(regex -> assertThat(RegexChange.check(regex)).isPresent());
+        assertThat(regexes).allSatisfy(regex -> assertThat(check(regex)).isPresent());
     }
 
     @Test
@@ -35,8 +45,7 @@ class RegexChangeTest {
         List<String> regexes = List.of(
                 "^([a-z0-9]{1,20}\\.){1,4}[a-z]+(-[0-9]{2}){3}$",
                 "^[\\w.-]{1,249}$", "\\Qorders.v1\\E|(?i)payments-(eu|us)-[0-9]{4}");
-        assertThat(regexes)
-                .allSatisfy(regex -> assertThat(RegexChange.check(regex)).isEmpty());
+        assertThat(regexes).allSatisfy(regex -> assertThat(check(regex)).isEmpty());
     }
 
     @Test
@@ -44,6 +53,6 @@ class RegexChangeTest {
         String names =
                 IntStream.range(0, 500).mapToObj(i -> "team-a.orders-" + i).collect(Collectors.joining("|"));
 
-        assertThat(RegexChange.check("^(" + names + ")-\\d{4}-\\d{2}$")).isEmpty();
+        assertThat(check("^(" + names + ")-\\d{4}-\\d{2}$")).isEmpty();
     }
 }
