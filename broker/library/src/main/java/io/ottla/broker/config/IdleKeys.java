@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.ConfigValues;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,8 +13,11 @@ import java.util.regex.Pattern;
  */
 record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
     /** The keys that a single listener can have, besides those for TLS and logins. */
-    private static final List<String> OF_LISTENER =
-            List.of("max.connections", "max.connection.creation.rate", "connection.failed.authentication.delay.ms");
+    private static final List<String> OF_LISTENER = List.of(
+            "max.connections",
+            "max.connection.creation.rate",
+            "connection.failed.authentication.delay.ms",
+            SaslSettingsReader.SCRAM_DISCONNECT);
 
     /** The variables of config providers, shells, Kubernetes, Windows and templates. */
     private static final String VARIABLE =

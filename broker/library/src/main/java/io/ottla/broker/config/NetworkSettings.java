@@ -236,9 +236,8 @@ public record NetworkSettings(
 
     private ListenAddress address(
             Listener listener, Optional<TlsEndpoints> tls, Supplier<SecurityImage> users, Metrics metrics) {
-        Optional<Supplier<Login>> logins = listener.securityProtocol().authenticated()
-                ? Optional.of(
-                        new SaslLogins(((Security.Sasl) listener.security()).logins(), users, metrics, listener.name()))
+        Optional<Supplier<Login>> logins = listener.security() instanceof Security.Sasl sasl
+                ? Optional.of(new SaslLogins(sasl.logins(), users, metrics, listener.name(), sasl.disconnects()))
                 : Optional.empty();
         return new ListenAddress(
                 listener.name(),

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.web.KnownHosts;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.raft.RaftTimeouts;
@@ -87,6 +88,7 @@ final class OttlaKeys {
             SCHEMAS_LISTENER,
             Writes.KEY,
             KnownHosts.KEY,
+            SaslSettingsReader.SCRAM_DISCONNECT,
             RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,

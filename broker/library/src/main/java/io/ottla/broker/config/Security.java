@@ -30,8 +30,14 @@ public sealed interface Security {
      *
      * @param tls the encryption beneath; empty for SASL_PLAINTEXT
      * @param logins the mechanisms and their users
+     * @param disconnects whether a connection ends when its password of SCRAM is deleted or replaced
      */
-    record Sasl(Optional<Tls> tls, SaslSettings logins) implements Security {
+    record Sasl(Optional<Tls> tls, SaslSettings logins, boolean disconnects) implements Security {
+        /** A listener whose connections outlast their passwords, as in Kafka. */
+        public Sasl(Optional<Tls> tls, SaslSettings logins) {
+            this(tls, logins, false);
+        }
+
         @Override
         public SecurityProtocol protocol() {
             return tls.isPresent() ? SecurityProtocol.SASL_SSL : SecurityProtocol.SASL_PLAINTEXT;

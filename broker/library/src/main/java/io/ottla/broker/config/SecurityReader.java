@@ -57,8 +57,8 @@ final class SecurityReader {
 
     private static Security logins(String listener, Map<String, String> given, Optional<Security.Tls> tls) {
         try {
-            return new Security.Sasl(
-                    tls, new SaslSettingsReader(listener, given, SecurityReader::issuerTls).settings());
+            SaslSettingsReader reader = new SaslSettingsReader(listener, given, SecurityReader::issuerTls);
+            return new Security.Sasl(tls, reader.settings(), reader.disconnects());
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
         }

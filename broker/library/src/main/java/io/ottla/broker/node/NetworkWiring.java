@@ -16,6 +16,7 @@ import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
+import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.ListenerEndpoint;
@@ -41,6 +42,7 @@ final class NetworkWiring implements BrokerPart {
     private final Optional<PluginWiring> plugins;
     private final ClientAddresses addresses;
     private final Shards shards;
+    private final List<ListenAddress> wanted;
     private final Server server;
 
     /** Has the credentials for logins. Set before clients are let in. */
@@ -57,6 +59,7 @@ final class NetworkWiring implements BrokerPart {
         this.addresses = new ClientAddresses(
                 settings.network(), settings.controller().quorum().isOpen());
         this.shards = startShards(node);
+        this.wanted = settings.network().toBind(tls, () -> controller.image().security(), node.metrics());
         this.server = openListeners();
     }
 
@@ -69,8 +72,6 @@ final class NetworkWiring implements BrokerPart {
     }
 
     private Server openListeners() throws IOException {
-        List<ListenAddress> wanted =
-                settings.network().toBind(tls, () -> controller.image().security(), node.metrics());
         Server opened = node.machine()
                 .bind(
                         plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
@@ -88,6 +89,7 @@ final class NetworkWiring implements BrokerPart {
                 QuotaWindow.of(settings.configs().values()), node.machine()::steadyMs, node.budget());
         controller.addListener(quotas);
         server.enforce(quotas);
+        SaslLogins.followPasswords(wanted, controller);
         cluster.whenConfigured(node, configs -> server.limit(ConnectionLimits.of(configs)));
     }
 

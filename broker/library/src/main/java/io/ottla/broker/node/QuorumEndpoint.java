@@ -27,6 +27,7 @@ import io.ottla.broker.peer.PeerProbe;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.PortWatches;
 import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.QuorumInfo;
@@ -76,6 +77,7 @@ final class QuorumEndpoint implements AutoCloseable {
     private final Settings settings;
     private final MutationQuotas mutations;
     private final Optional<PluginWiring> plugins;
+    private final List<ListenAddress> wanted;
     private final Server server;
     private final PeerLoop loop;
     private final PeerCalls peers;
@@ -119,7 +121,7 @@ final class QuorumEndpoint implements AutoCloseable {
         this.process = node.random().nextLong();
         this.onFailure = node::fail;
         Metrics metrics = new ControllerMetrics(node.metrics());
-        List<ListenAddress> wanted = settings.network().controllersToBind(tls, () -> users, metrics);
+        this.wanted = settings.network().controllersToBind(tls, () -> users, metrics);
         this.server = node.machine()
                 .bind(
                         plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
@@ -275,6 +277,7 @@ final class QuorumEndpoint implements AutoCloseable {
             controller.addListener(brokers);
         }
         controller.addListener((before, after, delta) -> users = after.security());
+        SaslLogins.followPasswords(wanted, controller);
     }
 
     /** The handlers by which clients of a broker change the set of voters. Called after {@link #serve}. */

@@ -274,6 +274,11 @@ public final class Exchange {
         }
     }
 
+    /** Returns an action that ends this request's connection, at any later time and from any thread. */
+    public Runnable eviction() {
+        return connection.watchdog()::evict;
+    }
+
     /** The I/O loop of the connection. Tests answer on it. */
     EventLoop connectionLoop() {
         return connection.loop().get().eventLoop();

@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import io.ottla.storage.segment.FileBudget;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,6 +12,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    /** The time that the requests in flight get after an eviction. A fetch could otherwise wait for days. */
+    private static final long EVICTION_MS = 1_000;
 
     private final Connection connection;
     private final RequestsInFlight inFlight;
@@ -61,6 +65,19 @@ final class Watchdog {
             isDismissed = false;
             connection.endWhenAnswered();
         }
+    }
+
+    /** Reads no more requests, and closes the connection when those in flight are answered or late. For any thread. */
+    void evict() {
+        ConnectionLoop loop = connection.loop();
+        if (!loop.isCurrentThread() || loop.isMoving()) {
+            loop.execute(this::evict);
+            return;
+        }
+        if (connection.isOpen()) {
+            connection.endWhenAnswered();
+        }
+        LoopTimers.after(loop.get().eventLoop(), EVICTION_MS, TimeUnit.MILLISECONDS, connection::closeNow);
     }
 
     /** A request may wait for longer, unless the connection is paused: the client's end would then go unnoticed. */

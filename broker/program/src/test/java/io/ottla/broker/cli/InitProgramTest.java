@@ -119,6 +119,15 @@ class InitProgramTest {
     }
 
     @Test
+    void aRemovedUserIsDisconnectedWithoutRepeatedLogins() throws Exception {
+        site.succeed("--hosts localhost");
+
+        assertThat(site.prepareNode("localhost"))
+                .containsEntry("ottla.scram.disconnect.enable", "true")
+                .allSatisfy((key, value) -> assertThat(key).doesNotContain("reauth"));
+    }
+
+    @Test
     void nothingIsOverwritten() throws Exception {
         Profile other = new Profile("prod", "elsewhere:9092", Optional.empty());
         site.profiles().change(old -> old.with(other));

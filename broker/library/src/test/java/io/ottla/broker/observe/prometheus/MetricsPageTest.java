@@ -152,7 +152,7 @@ class MetricsPageTest {
                 Map.of(),
                 0,
                 Set.of());
-        SaslLogins unused = new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL");
+        SaslLogins unused = new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL", false);
         return metrics;
     }
 

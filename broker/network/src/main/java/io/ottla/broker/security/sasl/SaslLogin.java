@@ -20,6 +20,7 @@ import io.ottla.wire.message.SaslAuthenticateResponse;
 import io.ottla.wire.message.SaslHandshakeRequest;
 import io.ottla.wire.message.SaslHandshakeResponse;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Lets a connection's requests pass only while its client is logged in. ApiVersions may also come before the login.
@@ -42,11 +43,20 @@ final class SaslLogin implements Login {
     private final SaslSettings settings;
     private final SaslSession session;
     private final LoginOutcomes outcomes;
+    private final Optional<ScramConnections> connections;
 
-    SaslLogin(SaslSettings settings, SaslSession session, LoginOutcomes outcomes) {
+    /** True once {@link #connections} has this connection. A repeated login does not add it again. */
+    private boolean isAdded;
+
+    SaslLogin(
+            SaslSettings settings,
+            SaslSession session,
+            LoginOutcomes outcomes,
+            Optional<ScramConnections> connections) {
         this.settings = settings;
         this.session = session;
         this.outcomes = outcomes;
+        this.connections = connections;
     }
 
     @Override
@@ -177,8 +187,7 @@ final class SaslLogin implements Login {
                 exchange.answer(
                         answer(ApiKey.SASL_AUTHENTICATE, prefix, response.authBytes(ByteBuffer.wrap(next.message()))));
             case Step.LoggedIn done -> {
-                outcomes.accepted(mechanism);
-                exchange.begin(session.client());
+                accept(exchange, mechanism);
                 response.authBytes(ByteBuffer.wrap(done.message()));
                 if (version > 0) {
                     response.sessionLifetimeMs(session.lifeMs());
@@ -199,8 +208,7 @@ final class SaslLogin implements Login {
         switch (session.step(copy(exchange.bytes()), exchange.receivedAtNs())) {
             case Step.Challenge next -> exchange.answer(new Answer.Send(new BareMessage(next.message()), 0));
             case Step.LoggedIn done -> {
-                outcomes.accepted(mechanism);
-                exchange.begin(session.client());
+                accept(exchange, mechanism);
                 exchange.answer(new Answer.Send(new BareMessage(done.message()), 0));
             }
             case Step.Refused no -> {
@@ -208,6 +216,17 @@ final class SaslLogin implements Login {
                 // Answer.Close would log every refusal. LoginOutcomes logs at most one a second.
                 exchange.answerLast(new Answer.Nothing(0), settings.failureDelayMs());
             }
+        }
+    }
+
+    private void accept(Exchange exchange, SaslMechanism mechanism) {
+        outcomes.accepted(mechanism);
+        exchange.begin(session.client());
+        if (connections.isPresent() && !isAdded) {
+            session.storedPassword().ifPresent(password -> {
+                isAdded = true;
+                connections.get().add(password, exchange.connection().attachments(), exchange.eviction());
+            });
         }
     }
 

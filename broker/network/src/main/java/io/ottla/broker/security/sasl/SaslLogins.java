@@ -1,11 +1,14 @@
 package io.ottla.broker.security.sasl;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.Login;
 import io.ottla.broker.security.oauth.TokenUsers;
 import io.ottla.broker.security.token.TokenLogins;
+import io.ottla.controller.Metadata;
 import io.ottla.controller.image.SecurityImage;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,11 +25,20 @@ public final class SaslLogins implements Supplier<Login> {
     private final Optional<TokenUsers> tokenUsers;
     private final LoginOutcomes outcomes;
 
+    /** Empty if connections outlast their passwords, as in Kafka. */
+    private final Optional<ScramConnections> connections;
+
     /**
      * @param security returns the cluster's current users and delegation tokens
-     * @param listener the listener's name, for the metrics
+     * @param listener the listener's name, for the metrics and the log
+     * @param disconnects whether a connection ends when its password of SCRAM is deleted or replaced
      */
-    public SaslLogins(SaslSettings settings, Supplier<SecurityImage> security, Metrics metrics, String listener) {
+    public SaslLogins(
+            SaslSettings settings,
+            Supplier<SecurityImage> security,
+            Metrics metrics,
+            String listener,
+            boolean disconnects) {
         this.settings = settings;
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
@@ -36,18 +48,32 @@ public final class SaslLogins implements Supplier<Login> {
                 secret,
                 settings.delegationTokens().map(key -> new TokenLogins(key, security, System::currentTimeMillis)));
         this.tokenUsers = settings.tokens().map(TokenUsers::new);
+        this.connections = disconnects ? Optional.of(new ScramConnections(listener, security)) : Optional.empty();
+    }
+
+    /**
+     * Lets the listeners with {@value SaslSettingsReader#SCRAM_DISCONNECT} follow the cluster's passwords. Their source of
+     * users must have each change before a listener that is added now gets it.
+     */
+    public static void followPasswords(List<ListenAddress> listeners, Metadata metadata) {
+        for (ListenAddress listener : listeners) {
+            if (listener.logins().orElse(null) instanceof SaslLogins logins) {
+                logins.connections.ifPresent(
+                        open -> metadata.addListener((before, after, delta) -> open.follow(after.security())));
+            }
+        }
     }
 
     @Override
     public Login get() {
-        return new SaslLogin(settings, new SaslSession(settings, this::server), outcomes);
+        return new SaslLogin(settings, new SaslSession(settings, this::server), outcomes, connections);
     }
 
     /** Returns the same logins, with the plug-ins for the {@linkplain SaslSettings#hosted hosted} mechanisms. */
     public Supplier<Login> with(Map<SaslMechanism, PluginMechanism> hosted) {
         Function<SaslMechanism, SaslServer> servers = mechanism ->
                 settings.hosted().contains(mechanism) ? hosted.get(mechanism).begin() : server(mechanism);
-        return () -> new SaslLogin(settings, new SaslSession(settings, servers), outcomes);
+        return () -> new SaslLogin(settings, new SaslSession(settings, servers), outcomes, connections);
     }
 
     private SaslServer server(SaslMechanism mechanism) {

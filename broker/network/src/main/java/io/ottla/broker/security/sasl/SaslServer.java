@@ -1,6 +1,8 @@
 package io.ottla.broker.security.sasl;
 
+import io.ottla.broker.security.sasl.ScramConnections.StoredPassword;
 import io.ottla.broker.text.LogText;
+import java.util.Optional;
 
 /** The server's side of one login with one mechanism. For use by one thread at a time. */
 interface SaslServer {
@@ -11,6 +13,11 @@ interface SaslServer {
     /** The login in the form that principal builders read. Called after {@link Step.LoggedIn}. */
     default javax.security.sasl.SaslServer finished(SaslMechanism mechanism, Step.LoggedIn done) {
         return new FinishedLogin(mechanism, done.user(), done.byToken());
+    }
+
+    /** The password in the cluster's metadata that the client has proved. Called after {@link Step.LoggedIn}. */
+    default Optional<StoredPassword> storedPassword() {
+        return Optional.empty();
     }
 
     /** The result of a client's message. {@code toString} leaves out the bytes of the server's message. */

@@ -3,6 +3,7 @@ package io.ottla.broker.security.sasl;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.security.sasl.SaslServer.Step;
+import io.ottla.broker.security.sasl.ScramConnections.StoredPassword;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,9 @@ final class SaslSession {
                 implements State {}
 
         /** @param lifeMs the time after which the client must log in again; 0 for never */
-        record Known(SaslMechanism mechanism, Session client, long beganNs, long lifeMs) implements State {}
+        record Known(
+                SaslMechanism mechanism, Session client, Optional<StoredPassword> password, long beganNs, long lifeMs)
+                implements State {}
 
         record Over() implements State {}
     }
@@ -138,6 +141,7 @@ final class SaslSession {
                 state = new State.Known(
                         running.mechanism(),
                         clientOf(running, done),
+                        running.server().storedPassword(),
                         nowNs,
                         shorter(running.mechanism(), done.lifeMs()));
             case Step.Refused refused -> state = new State.Over();
@@ -148,6 +152,11 @@ final class SaslSession {
     /** The session that the last login has begun. Called after {@link Step.LoggedIn}. */
     Session client() {
         return ((State.Known) state).client();
+    }
+
+    /** The password in the cluster's metadata that the last login has used. Called after {@link Step.LoggedIn}. */
+    Optional<StoredPassword> storedPassword() {
+        return ((State.Known) state).password();
     }
 
     private static Session clientOf(State.Running running, Step.LoggedIn done) {

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * same key without the prefix. Messages never show the value of a JAAS configuration.
  */
 public final class SaslSettingsReader {
+    /** Whether a connection ends when its password of SCRAM is deleted or replaced. */
+    public static final String SCRAM_DISCONNECT = "ottla.scram.disconnect.enable";
+
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";
     static final String MAX_SESSION = "connections.max.reauth.ms";
@@ -92,6 +95,11 @@ public final class SaslSettingsReader {
                 Set.copyOf(byHosting.get(true)));
     }
 
+    /** Reads {@value #SCRAM_DISCONNECT}. */
+    public boolean disconnects() {
+        return isTrue(SCRAM_DISCONNECT);
+    }
+
     /**
      * How long a client may go on before it has to log in again, for each mechanism. A key for one mechanism, such as
      * {@code listener.name.x.plain.connections.max.reauth.ms}, counts first.
@@ -114,6 +122,15 @@ public final class SaslSettingsReader {
         String name = (String) value(key);
         SaslMechanism mechanism = SaslMechanism.named(name)
                 .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
+        if (mechanism.scram().isPresent() && !isOfCommand() && disconnects()) {
+            // A node reads its own password only at its start, so it could not come back.
+            throw new WrongKeyException(
+                    keyOf(SCRAM_DISCONNECT),
+                    keyOf(SCRAM_DISCONNECT)
+                            + " would cut the nodes off from each other when their password changes, since "
+                            + key + " is " + name + "; set " + prefix + SCRAM_DISCONNECT
+                            + "=false, or let the nodes log in by another mechanism");
+        }
         if (!classes.of(mechanism).isEmpty()) {
             return PluginLogin.of(classes, mechanism);
         }

@@ -2,6 +2,7 @@ package io.ottla.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.security.sasl.ScramConnections.StoredPassword;
 import io.ottla.broker.security.sasl.ScramMessages.ClientFinal;
 import io.ottla.broker.security.sasl.ScramMessages.ClientFirst;
 import io.ottla.broker.security.sasl.ScramMessages.InvalidScramException;
@@ -9,6 +10,7 @@ import io.ottla.broker.security.sasl.ScramMessages.ServerFirst;
 import io.ottla.broker.security.token.TokenLogins.UsableToken;
 import io.ottla.controller.image.ScramMechanism;
 import io.ottla.controller.image.SecurityImage.ScramCredential;
+import io.ottla.controller.image.SecurityImage.ScramUser;
 import java.security.MessageDigest;
 import java.util.Optional;
 
@@ -66,6 +68,15 @@ final class ScramServer implements SaslServer {
         } catch (InvalidScramException e) {
             return NO_SCRAM;
         }
+    }
+
+    @Override
+    public Optional<StoredPassword> storedPassword() {
+        Challenged sent = challenged.orElseThrow();
+        ScramUser user = new ScramUser(scram.type(), sent.client().user());
+        return sent.token().isPresent()
+                ? Optional.empty()
+                : sent.credential().map(credential -> new StoredPassword(user, credential));
     }
 
     private Step challenge(ClientFirst first) {

@@ -9,6 +9,8 @@
  *   peer.PeerConnection ──► ClientLogin ──► PlainClient, ScramClient …
  * </pre>
  *
+ * <p>{@code ScramConnections} ends the connections whose password was deleted or replaced, on listeners that ask for it.
+ *
  * <p>The classes of the mechanisms, such as {@code ScramServer}, use no sockets. They take messages and return
  * messages. Passwords, salts and these messages must never reach a log, not even in the text of an exception.
  */

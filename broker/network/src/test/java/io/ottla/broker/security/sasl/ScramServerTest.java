@@ -236,12 +236,14 @@ class ScramServerTest {
         TokenLogins tokens = new TokenLogins(key, () -> image, () -> 15_000);
         ScramUsers users = new ScramUsers(() -> image, new byte[] {1}, Optional.of(tokens));
 
-        Step.LoggedIn done = (Step.LoggedIn) dialogue(
-                new ScramServer(mechanism, users, "1"),
-                client(mechanism, "id", key.password("id"), Map.of("tokenauth", "true")));
+        ScramServer server = new ScramServer(mechanism, users, "1");
+
+        Step.LoggedIn done = (Step.LoggedIn)
+                dialogue(server, client(mechanism, "id", key.password("id"), Map.of("tokenauth", "true")));
 
         assertThat(done.user()).isEqualTo("alice");
         assertThat(done.lifeMs()).isEqualTo(45_000);
+        assertThat(server.storedPassword()).isEmpty();
     }
 
     private static Step dialogue(ScramServer server, SaslClient client) throws Exception {

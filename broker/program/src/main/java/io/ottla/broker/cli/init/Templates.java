@@ -54,10 +54,10 @@ record Templates(Roster roster) {
         ssl.truststore.location=ca.pem
         ssl.allow.dn.changes=true
 
-        # Clients log in by SCRAM, and again every ten minutes, so a removed user's connections end.
+        # Clients log in by SCRAM. A user's connections end when its password is deleted or replaced.
         listener.name.clients.sasl.enabled.mechanisms=SCRAM-SHA-512
         listener.name.clients.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
-        listener.name.clients.scram-sha-512.connections.max.reauth.ms=600000
+        ottla.scram.disconnect.enable=true
 
         # Nodes log in with a password from a file, which also works while their disks are empty.
         config.providers=file

@@ -1,0 +1,90 @@
+package io.ottla.broker.security.sasl;
+
+import io.ottla.broker.net.Attachments;
+import io.ottla.broker.text.LogText;
+import io.ottla.controller.image.SecurityImage;
+import io.ottla.controller.image.SecurityImage.ScramCredential;
+import io.ottla.controller.image.SecurityImage.ScramUser;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connections of one listener, by the stored password that each has logged in with. Ends a connection when the
+ * cluster no longer has that password. All I/O loops add connections, and the controller's thread calls {@link #follow}.
+ *
+ * <p>A change of passwords costs one lookup for each connected user, and touches only the connections that end. Requests
+ * cost nothing.
+ */
+final class ScramConnections {
+    private static final Logger LOG = LoggerFactory.getLogger(ScramConnections.class);
+
+    private final String listener;
+    private final Supplier<SecurityImage> security;
+
+    /** The actions that end the connections. No set is empty. */
+    private final Map<StoredPassword, Set<Runnable>> byPassword = new ConcurrentHashMap<>();
+
+    /** The passwords at the last call of {@link #follow}; null before the first. */
+    private Map<ScramUser, ScramCredential> followed;
+
+    /** A password with another salt counts as another password, since a broker cannot compare the two. */
+    record StoredPassword(ScramUser user, ScramCredential credential) {
+        boolean isIn(SecurityImage image) {
+            return credential.equals(image.scram().get(user));
+        }
+    }
+
+    /** @param security returns the current users. It has each change before {@link #follow} gets it */
+    ScramConnections(String listener, Supplier<SecurityImage> security) {
+        this.listener = listener;
+        this.security = security;
+    }
+
+    /**
+     * Keeps a connection until it closes. Ends it at once if the password has changed during its login.
+     *
+     * @param end ends the connection. It may be called twice, and on any thread
+     */
+    void add(StoredPassword password, Attachments connection, Runnable end) {
+        byPassword.compute(password, (same, known) -> {
+            Set<Runnable> ends = known == null ? ConcurrentHashMap.newKeySet() : known;
+            ends.add(end);
+            return ends;
+        });
+        connection.whenClosed(() -> byPassword.computeIfPresent(password, (same, ends) -> {
+            ends.remove(end);
+            return ends.isEmpty() ? null : ends;
+        }));
+        // This check comes last. So either it sees a concurrent change, or that change sees the connection.
+        if (!password.isIn(security.get())) {
+            end.run();
+        }
+    }
+
+    /** Ends the connections whose passwords are missing from {@code image}. */
+    @SuppressWarnings("ReferenceEquality") // Images share the map until a password changes.
+    void follow(SecurityImage image) {
+        if (image.scram() == followed) {
+            return;
+        }
+        followed = image.scram();
+        byPassword.keySet().stream().filter(password -> !password.isIn(image)).forEach(this::endAll);
+    }
+
+    private void endAll(StoredPassword password) {
+        Set<Runnable> ends = byPassword.remove(password);
+        if (ends != null) {
+            LOG.info(
+                    "Closing the connections of {} at listener {}, {} in all: the user's password was {}",
+                    LogText.quoted(password.user().name()),
+                    listener,
+                    ends.size(),
+                    followed.containsKey(password.user()) ? "set anew" : "deleted");
+            ends.forEach(Runnable::run);
+        }
+    }
+}
