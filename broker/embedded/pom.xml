@@ -188,6 +188,15 @@
                     <exclude>META-INF/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>io.netty:netty-codec-http</artifact>
+                  <excludes>
+                    <exclude>**/http/websocketx/**</exclude>
+                    <exclude>**/http/multipart/**</exclude>
+                    <exclude>**/codec/rtsp/**</exclude>
+                    <exclude>**/codec/spdy/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- Only this module's manifest stays. Shade's transformer for manifests fails at the folders of classes
                      that "mvn test" gives it in place of jars. -->
                 <filter><artifact>com.*:*</artifact><excludes><exclude>META-INF/MANIFEST.MF</exclude></excludes></filter>

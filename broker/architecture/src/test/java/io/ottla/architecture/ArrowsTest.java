@@ -118,7 +118,7 @@ class ArrowsTest {
     @CsvSource({
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
         "io.prometheus.., io.ottla.broker.observe.prometheus..",
-        "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.registry|observe.web|observe.prometheus|testing.http]..",
+        "io.netty.handler.codec.http.., io.ottla.broker.net.http",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.snakeyaml.., io.ottla.broker.provision.format",
         "org.jose4j.., io.ottla.broker.security.oauth",
@@ -133,5 +133,15 @@ class ArrowsTest {
                 .dependOnClassesThat()
                 .resideInAPackage(library);
         rule.check(ProductionClasses.ALL);
+    }
+
+    /** Java's server has no limits on its connections and their memory. */
+    @Test
+    void noPortIsServedByTheHttpServerOfJava() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.sun.net.httpserver..")
+                .check(ProductionClasses.ALL);
     }
 }

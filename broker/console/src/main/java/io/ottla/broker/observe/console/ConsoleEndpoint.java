@@ -1,17 +1,15 @@
 package io.ottla.broker.observe.console;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import io.ottla.broker.net.BindFailure;
+import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.http.HttpPort;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
 import io.ottla.broker.observe.web.Answers;
-import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
-import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.observe.web.secure.Users;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -26,7 +24,6 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -49,8 +46,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private static final int USERS_MAX = 20;
     static final String API = "/api/";
 
-    static final long PATIENCE_S = 10;
-
     /**
      * Headers that restrict the browser. It runs only the console's own scripts, sends requests only to the console, and
      * shows the console in no other page.
@@ -62,7 +57,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Referrer-Policy", "no-referrer");
 
-    private final HttpListener server;
+    private final HttpPort server;
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
@@ -101,14 +96,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         this.logins = logins;
         this.live = new LiveAnswers(weights, clockMs);
         // Classes for TLS are named only in this branch, so that they are not loaded without it.
-        if (tls.isPresent()) {
-            TlsSockets sockets = new TlsSockets(tls.get());
-            this.tls = Optional.of(sockets);
-            this.server = HttpsListener.bind(address, sockets);
-        } else {
-            this.tls = Optional.empty();
-            this.server = HttpListener.bind(address, HttpListener.DEFAULT_BACKLOG);
-        }
+        this.tls = tls.isPresent() ? Optional.of(new TlsSockets(tls.get())) : Optional.empty();
+        this.server = HttpPort.bind(address, this.tls);
     }
 
     /**
@@ -141,7 +130,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private void start() {
-        server.start(Map.of("/", this::handle));
+        server.start(this::handle);
         if (logins.isPresent() && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn("Browsers send passwords to the console in the clear. Use a listener with SASL_SSL, or let"
                     + " ottla.console.listener begin with localhost and reach it through a tunnel");
@@ -201,72 +190,53 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getRawPath();
-        int weight = Weight.of(exchange.getRequestMethod(), path).units();
-        try (exchange) {
-            if (!weights.tryAcquire(weight, PATIENCE_S, TimeUnit.SECONDS)) {
-                send(exchange, Answer.error(503, "too many others use the console: try again"));
-                return;
-            }
-            Answer answer;
+        Answer answer;
+        try (Turn turn =
+                new Turn(weights, Weight.of(exchange.method(), exchange.uri().getRawPath()))) {
+            answer = answer(exchange, turn);
+            send(exchange, answer);
+        }
+        if (LiveAnswers.isLive(exchange) && answer.status() == OK) {
             try {
-                answer = answer(exchange);
-                send(exchange, answer);
-            } finally {
-                weights.release(weight);
-            }
-            if (exchange.getRequestMethod().equals("POST")) {
-                Browser.discardBody(exchange);
-            } else if (LiveAnswers.isLive(exchange) && answer.status() == OK) {
                 live.follow(exchange, () -> api(exchange), answer.body());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
     private void send(HttpExchange exchange, Answer answer) throws IOException {
-        Headers headers = exchange.getResponseHeaders();
-        RULES.forEach(headers::set);
-        Answers.forbidCachingAndSniffing(headers);
+        RULES.forEach(exchange::setHeader);
+        Answers.forbidCachingAndSniffing(exchange);
         // The page offers only the changes and pages that are switched on.
         Serving now = serving.get();
-        headers.set("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
+        exchange.setHeader("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
         if (now != null && now.own().registry().isPresent()) {
-            headers.set("X-Ottla-Schemas", "true");
+            exchange.setHeader("X-Ottla-Schemas", "true");
         }
         if (answer.status() == Refusal.UNAUTHORIZED) {
-            Answers.askForLogin(headers);
+            Answers.askForLogin(exchange);
         }
         if (LiveAnswers.isLive(exchange)) {
             // Without this header, an nginx proxy would hold the lines back until the answer ends.
-            headers.set("X-Accel-Buffering", "no");
-            Answers.send(
-                    exchange,
-                    answer.status(),
-                    answer.type(),
-                    Answers.UNKNOWN_LENGTH,
-                    out -> Browser.sendLine(exchange, answer.body()));
+            exchange.setHeader("X-Accel-Buffering", "no");
+            exchange.beginParts(answer.status(), answer.type(), LiveAnswers.line(answer.body()), 0);
         } else {
-            Answers.send(exchange, answer.status(), answer.type(), answer.body().length, out -> {
-                out.write(answer.body());
-                // Closing the exchange would first wait for the rest of the request.
-                out.flush();
-            });
+            exchange.send(answer.status(), answer.type(), answer.body());
         }
     }
 
-    private Answer answer(HttpExchange exchange) {
+    private Answer answer(HttpExchange exchange, Turn turn) {
         try {
-            Headers headers = exchange.getRequestHeaders();
+            turn.take();
             guard.check(new Guard.Sender(
-                    exchange.getRequestMethod(),
-                    headers.getFirst("Host"),
-                    headers.getFirst("Origin"),
-                    headers.getFirst("Sec-Fetch-Site"),
-                    headers.getFirst("Sec-Fetch-Mode"),
-                    headers.getFirst(Guard.OWN_HEADER)));
-            String path = exchange.getRequestURI().getRawPath();
+                    exchange.method(),
+                    exchange.header("Host"),
+                    exchange.header("Origin"),
+                    exchange.header("Sec-Fetch-Site"),
+                    exchange.header("Sec-Fetch-Mode"),
+                    exchange.header(Guard.OWN_HEADER)));
+            String path = exchange.uri().getRawPath();
             if (logins.isPresent()) {
                 if (path.equals(Logout.PATH)) {
                     return Answer.json(OK, Logout.answer(exchange));
@@ -278,9 +248,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
                 return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
             }
             if (path.startsWith(API)) {
-                return Answer.json(OK, ask(exchange, path.substring(API.length())));
+                return Answer.json(OK, ask(exchange, path.substring(API.length()), turn));
             }
-            PageFile file = PageFile.read(exchange.getRequestMethod(), path);
+            PageFile file = PageFile.read(exchange.method(), path);
             return new Answer(OK, file.type(), file.content());
         } catch (Refusal e) {
             return Answer.error(e.status(), e.getMessage());
@@ -298,11 +268,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
     }
 
-    private byte[] ask(HttpExchange exchange, String path) throws Exception {
-        String query = exchange.getRequestURI().getRawQuery();
-        return switch (exchange.getRequestMethod()) {
+    private byte[] ask(HttpExchange exchange, String path, Turn turn) throws Exception {
+        String query = exchange.uri().getRawQuery();
+        return switch (exchange.method()) {
             case "GET", "HEAD" -> api(exchange).get(path, query);
-            case "POST" -> api(exchange).post(path, query, Browser.body(exchange), Browser.caller(exchange));
+            case "POST" -> api(exchange).post(path, query, Browser.body(exchange, turn), Browser.caller(exchange));
             default -> throw new Refusal(405, "only GET and POST are answered");
         };
     }
@@ -332,7 +302,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api apiOfUser(HttpExchange exchange) throws Refusal, IOException {
-        String authorization = exchange.getRequestHeaders().getFirst("Authorization");
+        String authorization = exchange.header("Authorization");
         if (Logout.isLoggedOut(authorization)) {
             throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }

@@ -1,12 +1,11 @@
 package io.ottla.broker.observe.console;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +40,18 @@ final class LiveAnswers {
     }
 
     static boolean isLive(HttpExchange exchange) {
-        return exchange.getRequestMethod().equals("GET")
-                && exchange.getRequestURI().getRawPath().startsWith(LIVE);
+        return exchange.method().equals("GET") && exchange.uri().getRawPath().startsWith(LIVE);
+    }
+
+    static byte[] line(byte[] json) {
+        byte[] line = Arrays.copyOf(json, json.length + 1);
+        line[json.length] = '\n';
+        return line;
     }
 
     /** The first line of a live answer. */
     static byte[] first(HttpExchange exchange, Callable<Api> api) throws Exception {
-        if (Weight.of("GET", exchange.getRequestURI().getRawPath()) != Weight.PAGE) {
+        if (Weight.of("GET", exchange.uri().getRawPath()) != Weight.PAGE) {
             throw new Refusal(
                     400, "hot keys, messages and schemas are not sent live: ask for them under " + ConsoleEndpoint.API);
         }
@@ -77,7 +81,7 @@ final class LiveAnswers {
                 api.call().awaitNext();
                 byte[] next = renewed(exchange, api);
                 if (!Arrays.equals(next, sent)) {
-                    Browser.sendLine(exchange, next);
+                    exchange.sendPart(line(next));
                     sent = next;
                 }
             }
@@ -90,18 +94,14 @@ final class LiveAnswers {
 
     /** Returns the present answer for an open page. The call counts as a request in progress. */
     private byte[] renewed(HttpExchange exchange, Callable<Api> api) throws Exception {
-        if (!weights.tryAcquire(ConsoleEndpoint.PATIENCE_S, TimeUnit.SECONDS)) {
-            throw Refusal.unavailable("too many others use the console: try again");
-        }
-        try {
+        try (Turn turn = new Turn(weights, Weight.PAGE)) {
+            turn.take();
             return get(exchange, api);
-        } finally {
-            weights.release();
         }
     }
 
     private static byte[] get(HttpExchange exchange, Callable<Api> api) throws Exception {
-        String path = exchange.getRequestURI().getRawPath().substring(LIVE.length());
-        return api.call().get(path, exchange.getRequestURI().getRawQuery());
+        String path = exchange.uri().getRawPath().substring(LIVE.length());
+        return api.call().get(path, exchange.uri().getRawQuery());
     }
 }

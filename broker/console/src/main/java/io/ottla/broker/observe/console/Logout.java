@@ -1,6 +1,6 @@
 package io.ottla.broker.observe.console;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.storage.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +27,8 @@ final class Logout {
     }
 
     static byte[] answer(HttpExchange exchange) throws Refusal {
-        String authorization = exchange.getRequestHeaders().getFirst("Authorization");
-        if (exchange.getRequestMethod().equals("POST") && !PLACEHOLDER.equals(authorization)) {
+        String authorization = exchange.header("Authorization");
+        if (exchange.method().equals("POST") && !PLACEHOLDER.equals(authorization)) {
             throw new Refusal(Refusal.UNAUTHORIZED, "only the console's page can log out");
         }
         return new JsonObject().put("loggedOut", isLoggedOut(authorization)).toBytes();

@@ -67,9 +67,15 @@ final class MessageSender {
             return sendBack(stored(topic, "back"), nowMs);
         }
         BatchRecord message =
-                query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(body.read()));
+                query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(await(body)));
         JsonObject place = produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
         return doubts.isEmpty() ? place : place.putTexts("doubts", doubts);
+    }
+
+    /** A browser may stall, and must not keep a connection to the broker meanwhile. The client connects again. */
+    private byte[] await(Body body) throws Refusal {
+        client.close();
+        return body.read();
     }
 
     private MetadataResponse.MetadataResponseTopic ordinaryTopic(String name) throws IOException, Refusal {

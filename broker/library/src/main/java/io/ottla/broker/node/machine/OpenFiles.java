@@ -1,13 +1,11 @@
 package io.ottla.broker.node.machine;
 
+import io.ottla.broker.net.FileLimit;
 import io.ottla.broker.net.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Limits the open segment files and the connections, since the process may open only a certain number of files.
@@ -17,11 +15,6 @@ import java.util.regex.Pattern;
  * records.
  */
 final class OpenFiles {
-    /** The limits of this process, as Linux shows them. */
-    private static final Path LIMITS = Path.of("/proc/self/limits");
-
-    private static final Pattern LIMIT_LINE = Pattern.compile("Max open files\\s+(\\d+|unlimited)\\s.*");
-
     /** The number of segment files if the process's limit on open files is not known. It is half of the usual limit. */
     private static final int FEW = 512;
 
@@ -38,14 +31,14 @@ final class OpenFiles {
     /** The number of segment files that may stay open. */
     static int forSegments() {
         try {
-            return forSegments(Files.readAllLines(LIMITS));
+            return forSegments(Files.readAllLines(FileLimit.LIMITS));
         } catch (IOException otherSystem) {
             return FEW;
         }
     }
 
     static int forSegments(List<String> limits) {
-        OptionalInt limit = limit(limits);
+        OptionalInt limit = FileLimit.in(limits);
         if (limit.isEmpty()) {
             return FEW;
         }
@@ -74,7 +67,7 @@ final class OpenFiles {
     /** Lowers {@code max.connections} in settings that have changed while the broker runs. */
     static ServerSettings.Connections limitConnections(ServerSettings.Connections wanted) {
         try {
-            return limitConnections(wanted, Files.readAllLines(LIMITS));
+            return limitConnections(wanted, Files.readAllLines(FileLimit.LIMITS));
         } catch (IOException otherSystem) {
             return wanted;
         }
@@ -92,22 +85,9 @@ final class OpenFiles {
 
     /** The number of files for connections. An eighth of all files is kept for the JVM and other files. */
     private static int forConnections(List<String> limits) {
-        OptionalInt limit = limit(limits);
+        OptionalInt limit = FileLimit.in(limits);
         return limit.isEmpty()
                 ? Integer.MAX_VALUE
                 : Math.max(1, limit.getAsInt() - limit.getAsInt() / 8 - shareOfSegments(limit.getAsInt()));
-    }
-
-    private static OptionalInt limit(List<String> limits) {
-        return limits.stream()
-                .map(LIMIT_LINE::matcher)
-                .filter(Matcher::matches)
-                .mapToInt(line -> number(line.group(1)))
-                .findFirst();
-    }
-
-    private static int number(String limit) {
-        // A longer number could overflow an int. A limit that high is as good as none.
-        return limit.length() > 9 || limit.equals("unlimited") ? Integer.MAX_VALUE : Integer.parseInt(limit);
     }
 }

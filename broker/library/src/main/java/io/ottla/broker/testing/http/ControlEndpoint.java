@@ -1,10 +1,10 @@
 package io.ottla.broker.testing.http;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.http.HttpPort;
+import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.observe.web.Answers;
-import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.call.Patience;
@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ public final class ControlEndpoint implements AutoCloseable {
     private static final int BODY_BYTES_MAX = 64 << 10;
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
 
-    private final HttpListener listener;
+    private final HttpPort listener;
     private final Endpoint address;
     private final KnownHosts hosts;
     private final Future<Routes> routes;
@@ -50,15 +51,15 @@ public final class ControlEndpoint implements AutoCloseable {
     public ControlEndpoint(Endpoint wanted, KnownHosts hosts, Future<Routes> routes) throws IOException {
         this.hosts = hosts;
         this.routes = routes;
-        this.listener = HttpListener.bind(
+        this.listener = HttpPort.bind(
                 new InetSocketAddress(wanted.host(), wanted.port()),
-                HttpListener.DEFAULT_BACKLOG,
+                Optional.empty(),
                 Executors.newCachedThreadPool(
                         Thread.ofPlatform().name("ottla-test-listener").daemon().factory()));
         InetSocketAddress bound = listener.address();
         this.address =
                 new Endpoint(bound.getAddress().isAnyLocalAddress() ? "localhost" : wanted.host(), bound.getPort());
-        listener.start(Map.of("/", this::handle));
+        listener.start(this::handle);
         LOG.warn(
                 "The control for tests is at http://{}. It lets anybody who reaches it read and delete all records, so never set ottla.test.listener in production",
                 new Endpoint(wanted.host(), bound.getPort()));
@@ -70,32 +71,28 @@ public final class ControlEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            Answer answer = answer(exchange);
-            Headers headers = exchange.getResponseHeaders();
-            Answers.forbidCachingAndSniffing(headers);
-            headers.set("Cross-Origin-Resource-Policy", "same-origin");
-            // On a reused connection, the kernel would hold back the body for 40 ms (Nagle's algorithm).
-            headers.set("Connection", "close");
-            byte[] body = answer.json().toBytes();
-            Answers.send(exchange, answer.status(), "application/json", body.length, out -> out.write(body));
-        }
+        Answer answer = answer(exchange);
+        Answers.forbidCachingAndSniffing(exchange);
+        exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+        exchange.setHeader("Connection", "close");
+        exchange.send(answer.status(), "application/json", answer.json().toBytes());
     }
 
     private Answer answer(HttpExchange exchange) throws IOException {
-        Headers headers = exchange.getRequestHeaders();
-        if (!hosts.contain(headers.getFirst("Host"))) {
+        if (!hosts.contain(exchange.header("Host"))) {
             return Answer.error(
-                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(headers.getFirst("Host")));
+                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.header("Host")));
         }
-        String site = headers.getFirst("Sec-Fetch-Site");
-        if (headers.containsKey("Origin") || (site != null && !site.equals("none"))) {
+        String site = exchange.header("Sec-Fetch-Site");
+        if (exchange.header("Origin") != null || (site != null && !site.equals("none"))) {
             return Answer.error(403, "web pages cannot use the control for tests");
         }
         try {
             return route(exchange, Patience.result(routes, Patience.USUAL, "the brokers are still starting"));
         } catch (WrongArgumentException e) {
             return new Answer(400, new JsonObject().put("field", e.field()).put("error", e.getMessage()));
+        } catch (HttpRefusal e) {
+            return Answer.error(e.status(), e.getMessage());
         } catch (IllegalStateException e) {
             return Answer.error(409, e.getMessage());
         } catch (NotYetException | AssertionError e) {
@@ -107,7 +104,7 @@ public final class ControlEndpoint implements AutoCloseable {
     }
 
     private static Answer route(HttpExchange exchange, Routes offered) throws IOException {
-        String path = exchange.getRequestURI().getRawPath();
+        String path = exchange.uri().getRawPath();
         List<Route> atPath = offered.all().stream()
                 .filter(route -> route.variables(path).isPresent())
                 .toList();
@@ -115,27 +112,24 @@ public final class ControlEndpoint implements AutoCloseable {
             return Answer.error(404, "there is no such call; GET / lists them");
         }
         for (Route route : atPath) {
-            if (route.method().equals(exchange.getRequestMethod())) {
+            if (route.method().equals(exchange.method())) {
                 return new Answer(200, route.call(path, body(exchange)));
             }
         }
         String allowed = atPath.stream().map(Route::method).collect(Collectors.joining(", "));
-        exchange.getResponseHeaders().set("Allow", allowed);
+        exchange.setHeader("Allow", allowed);
         return Answer.error(405, "this path takes only " + allowed);
     }
 
     private static Map<String, Object> body(HttpExchange exchange) throws IOException {
-        if (exchange.getRequestURI().getRawQuery() != null) {
+        if (exchange.uri().getRawQuery() != null) {
             throw new WrongArgumentException("query", "is not read; give the values as JSON in the body");
         }
-        byte[] bytes = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+        byte[] bytes = bytesOfBody(exchange);
         if (bytes.length == 0) {
             return Map.of();
         }
-        if (bytes.length > BODY_BYTES_MAX) {
-            throw new WrongArgumentException("body", "must have at most " + BODY_BYTES_MAX + " bytes");
-        }
-        String type = exchange.getRequestHeaders().getFirst("Content-Type");
+        String type = exchange.header("Content-Type");
         if (type == null || !JSON_TYPE.matcher(type).matches()) {
             throw new WrongArgumentException("Content-Type", "must be application/json");
         }
@@ -144,6 +138,17 @@ public final class ControlEndpoint implements AutoCloseable {
             return Json.object(new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\\x{FEFF}", ""));
         } catch (Json.InvalidJsonException e) {
             throw new WrongArgumentException("body", "must be one JSON object in UTF-8, with each field once");
+        }
+    }
+
+    private static byte[] bytesOfBody(HttpExchange exchange) throws IOException {
+        try {
+            return exchange.body(BODY_BYTES_MAX);
+        } catch (HttpRefusal e) {
+            if (e.status() == HttpRefusal.BODY_TOO_LARGE) {
+                throw new WrongArgumentException("body", "must have at most " + BODY_BYTES_MAX + " bytes");
+            }
+            throw e;
         }
     }
 

@@ -290,8 +290,8 @@ class LoginTest {
                 ConsoleUser.of(broker, "bob", "of-alice"),
                 ConsoleUser.of(broker, "alice", ""),
                 ConsoleUser.of(broker, "bob", ""),
-                ConsoleUser.of(broker, "alice", "x".repeat(200_000)),
-                ConsoleUser.of(broker, "b".repeat(200_000), "of-bob"),
+                ConsoleUser.of(broker, "alice", "x".repeat(40_000)),
+                ConsoleUser.of(broker, "b".repeat(40_000), "of-bob"),
                 ConsoleUser.of(broker, "carol", "of-carol"),
                 ConsoleUser.of(broker, "", ""),
                 ConsoleUser.of(broker, "\0alice", "of-alice"))) {
@@ -302,6 +302,8 @@ class LoginTest {
                     .isEqualTo(401);
             assertThat(answer.body()).doesNotContain("of-");
         }
+        ConsoleUser beyondTheHeaders = ConsoleUser.of(broker, "alice", "x".repeat(200_000));
+        assertThat(beyondTheHeaders.get("/api/now").statusCode()).isEqualTo(431);
     }
 
     @Test

@@ -1,15 +1,18 @@
 package io.ottla.broker.net.tls;
 
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The TLS of a listener for Java's own sockets and HTTP server. The console uses it. New connections use the present
+ * The TLS of a listener for an HTTP port, and for Java's own sockets by which it asks the brokers. New connections use the present
  * keys and certificates of the {@link TlsEndpoint}. Any thread may use this class.
  *
  * <p>Connections to nodes show no certificate. Otherwise, whoever uses the console would have this node's rights.
@@ -25,20 +28,20 @@ public final class TlsSockets {
         this.endpoint = endpoint;
     }
 
-    /** Encrypts connections that a server accepts, with the certificate that the listener has at that time. */
-    public SSLContext forServer() {
-        return new PresentContext(() -> endpoint.context().java());
-    }
-
     /**
-     * The protocols and ciphers for connections that a server accepts. It asks for a certificate only if the listener
-     * demands one, as it may after a change of its settings.
+     * Adds TLS to a connection that an HTTP port has accepted. The connection's own loop computes the handshake.
+     *
+     * <p>It asks for a certificate only if the listener demands one, since a browser would ask its user to choose.
      */
-    public SSLParameters serverParameters() {
-        TlsContext present = endpoint.context();
-        SSLParameters parameters = present.parameters();
-        parameters.setNeedClientAuth(present.settings().clientAuth() == TlsSettings.ClientAuth.REQUIRED);
-        return parameters;
+    public SslHandler encryptAccepted(ChannelPipeline pipeline) {
+        SSLEngine engine = endpoint.context().forClient();
+        if (engine.getWantClientAuth()) {
+            engine.setWantClientAuth(false);
+        }
+        SslHandler handler = new SslHandler(engine);
+        handler.setHandshakeTimeoutMillis(TlsEndpoint.HANDSHAKE_MS);
+        pipeline.addLast(handler);
+        return handler;
     }
 
     /** Encrypts a connection to this node. It must show its own certificate, whose names do not matter. */

@@ -47,6 +47,8 @@ class AbsentWhenOffTest {
                         || line.matches(".*] io[.]ottla[.]\\S*[mM]irror.*")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
+                        || line.contains("io.ottla.broker.net.http")
+                        || line.contains("io.netty.handler.codec.http")
                         || line.contains(".balance.")
                         || line.contains("io.ottla.broker.testing")
                         || line.contains("io.ottla.broker.cli.LogFiles")

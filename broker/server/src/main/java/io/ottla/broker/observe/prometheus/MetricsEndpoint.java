@@ -1,18 +1,17 @@
 package io.ottla.broker.observe.prometheus;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.BindFailure;
-import io.ottla.broker.observe.web.Answers;
-import io.ottla.broker.observe.web.HttpListener;
+import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.http.HttpPort;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.HttpURLConnection;
@@ -20,12 +19,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves three pages over HTTP. The threads that start and stop the broker also open and close this endpoint. Requests
@@ -44,10 +41,18 @@ public final class MetricsEndpoint implements AutoCloseable {
     public static final String ALIVE_PATH = "/livez";
     public static final String READY_PATH = "/readyz";
 
-    private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
     private static final String GET = "GET";
     private static final String HEAD = "HEAD";
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+
+    /** A page takes many times its size while it is made. */
+    private static final int PAGES_IN_MAKING_MAX = 2;
+
+    /** The scrapes that wait must leave connections to health checks. */
+    private static final int SCRAPES_MAX = 20;
+
+    /** An estimate of what a {@link PageSection} keeps while it is written. */
+    private static final int SECTION_BYTES = 2 << 20;
 
     private final Metrics metrics;
     /** Reads the metrics that are measured only when a client asks for the page. */
@@ -60,29 +65,14 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Tells what the node has yet to copy after its start. */
     private volatile Supplier<Optional<String>> uncopied = () -> Optional.of("the node is starting");
 
-    private final HttpListener listener;
+    private final HttpPort listener;
+    private final Semaphore scrapes = new Semaphore(SCRAPES_MAX);
+    private final Semaphore making = new Semaphore(PAGES_IN_MAKING_MAX, true);
 
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
 
-    /** An answer: its status, the type and length of its body, and the body. */
-    private record Page(int status, String type, int length, Answers.Content body) {
-        static Page of(int status, String type, byte[] bytes) {
-            return new Page(status, type, bytes.length, out -> out.write(bytes));
-        }
-
-        static Page line(int status, String text) {
-            return of(status, PLAIN_TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
-        }
-    }
-
-    /** Makes the answer to a request. */
-    @FunctionalInterface
-    private interface PageWriter {
-        Page write(HttpExchange exchange) throws IOException;
-    }
-
-    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpListener listener) {
+    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpPort listener) {
         this.metrics = metrics;
         this.lacking = lacking;
         this.listener = listener;
@@ -98,11 +88,10 @@ public final class MetricsEndpoint implements AutoCloseable {
      */
     public static MetricsEndpoint open(String host, int port, Metrics metrics, Supplier<Optional<String>> lacking)
             throws IOException {
-        HttpListener listener;
+        HttpPort listener;
         try {
-            listener = HttpListener.bind(
-                    host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port),
-                    HttpListener.DEFAULT_BACKLOG);
+            listener = HttpPort.bind(
+                    host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port), Optional.empty());
         } catch (IOException e) {
             throw new IOException(
                     "metrics cannot be served at " + host + ":" + port + ": "
@@ -110,10 +99,7 @@ public final class MetricsEndpoint implements AutoCloseable {
                     e);
         }
         MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, listener);
-        listener.start(Map.of(
-                PATH, handlerOf(endpoint::metrics),
-                ALIVE_PATH, handlerOf(exchange -> Page.line(HttpURLConnection.HTTP_OK, "alive")),
-                READY_PATH, handlerOf(endpoint::readiness)));
+        listener.start(endpoint::handle);
         return endpoint;
     }
 
@@ -136,55 +122,90 @@ public final class MetricsEndpoint implements AutoCloseable {
         return listener.address().getPort();
     }
 
-    private static HttpHandler handlerOf(PageWriter writer) {
-        return exchange -> answer(exchange, writer);
-    }
-
-    private static void answer(HttpExchange exchange, PageWriter writer) throws IOException {
-        try (exchange) {
-            String method = exchange.getRequestMethod();
-            if (!method.equals(GET) && !method.equals(HEAD)) {
-                exchange.getResponseHeaders().set("Allow", GET + ", " + HEAD);
-                Answers.sendWithoutBody(exchange, HttpURLConnection.HTTP_BAD_METHOD);
-                return;
-            }
-            Page page = writer.write(exchange);
-            Answers.send(exchange, page.status(), page.type(), page.length(), page.body());
-        } catch (RuntimeException e) {
-            // The HTTP server would close the connection without a log line.
-            LOG.error("A request for {} failed", exchange.getHttpContext().getPath(), e);
-            throw e;
+    private void handle(HttpExchange exchange) throws IOException {
+        String path = exchange.uri().getPath();
+        if (Stream.of(PATH, ALIVE_PATH, READY_PATH).noneMatch(path::startsWith)) {
+            sendLine(exchange, HttpURLConnection.HTTP_NOT_FOUND, "there are only /metrics, /livez and /readyz");
+        } else if (!exchange.method().equals(GET) && !exchange.method().equals(HEAD)) {
+            exchange.setHeader("Allow", GET + ", " + HEAD);
+            exchange.sendWithoutBody(HttpURLConnection.HTTP_BAD_METHOD);
+        } else if (path.startsWith(ALIVE_PATH)) {
+            sendLine(exchange, HttpURLConnection.HTTP_OK, "alive");
+        } else if (path.startsWith(READY_PATH)) {
+            sendReadiness(exchange);
+        } else {
+            sendMetrics(exchange);
         }
     }
 
-    private Page metrics(HttpExchange exchange) throws IOException {
-        String accepted = exchange.getRequestHeaders().getFirst("Accept");
-        ExpositionFormatWriter format = openMetrics.accepts(accepted) ? openMetrics : text;
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        List<Sample> samples = new ArrayList<>(metrics.snapshot());
-        samples.addAll(scraped.get());
-        format.write(body, Exposition.of(samples));
-        PageSection first = firstSection.get();
-        if (first == PageSection.EMPTY) {
-            return Page.of(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
+    private static void sendLine(HttpExchange exchange, int status, String line) throws IOException {
+        exchange.send(status, PLAIN_TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void sendMetrics(HttpExchange exchange) throws IOException {
+        if (!scrapes.tryAcquire()) {
+            String limit = "at most " + SCRAPES_MAX + " scrapes may wait for their pages: try again";
+            sendLine(exchange, HttpURLConnection.HTTP_UNAVAILABLE, limit);
+            return;
         }
-        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), Answers.UNKNOWN_LENGTH, out -> {
-            Writer lines = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-            first.writeTo(lines, format == text ? PageSection.Format.PROMETHEUS : PageSection.Format.OPEN_METRICS);
+        ExpositionFormatWriter format = openMetrics.accepts(exchange.header("Accept")) ? openMetrics : text;
+        Optional<Rest> rest;
+        try {
+            rest = beginPage(exchange, format);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the endpoint closes");
+        } finally {
+            scrapes.release();
+        }
+        // This waits for the client, and so comes after the places are given back.
+        if (rest.isPresent()) {
+            Writer lines = new BufferedWriter(new OutputStreamWriter(new PartStream(exchange), StandardCharsets.UTF_8));
+            rest.get()
+                    .first()
+                    .writeTo(lines, format == text ? PageSection.Format.PROMETHEUS : PageSection.Format.OPEN_METRICS);
             lines.flush();
-            body.writeTo(out);
-        });
+            exchange.sendPart(rest.get().own());
+        }
     }
 
-    private Page readiness(HttpExchange exchange) {
-        return lacking.get()
-                .or(() -> hasParameter(exchange, "replicas") ? uncopied.get() : Optional.empty())
-                .map(lack -> Page.line(HttpURLConnection.HTTP_UNAVAILABLE, "not ready: " + lack))
-                .orElseGet(() -> Page.line(HttpURLConnection.HTTP_OK, "ready"));
+    /** The body of a page that is sent in parts: the first section, and then the broker's own metrics. */
+    private record Rest(PageSection first, byte[] own) {}
+
+    /** Makes the page, and passes it to the port, which counts its memory. Returns empty if that was all of it. */
+    private Optional<Rest> beginPage(HttpExchange exchange, ExpositionFormatWriter format)
+            throws IOException, InterruptedException {
+        making.acquire();
+        try {
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            List<Sample> samples = new ArrayList<>(metrics.snapshot());
+            samples.addAll(scraped.get());
+            format.write(body, Exposition.of(samples));
+            PageSection first = firstSection.get();
+            if (first == PageSection.EMPTY) {
+                exchange.send(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
+                return Optional.empty();
+            }
+            long keptBytes = (long) body.size() + SECTION_BYTES;
+            exchange.beginParts(HttpURLConnection.HTTP_OK, format.getContentType(), new byte[0], keptBytes);
+            return Optional.of(new Rest(first, body.toByteArray()));
+        } finally {
+            making.release();
+        }
+    }
+
+    private void sendReadiness(HttpExchange exchange) throws IOException {
+        Optional<String> lack =
+                lacking.get().or(() -> hasParameter(exchange, "replicas") ? uncopied.get() : Optional.empty());
+        if (lack.isPresent()) {
+            sendLine(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "not ready: " + lack.get());
+        } else {
+            sendLine(exchange, HttpURLConnection.HTTP_OK, "ready");
+        }
     }
 
     private static boolean hasParameter(HttpExchange exchange, String name) {
-        String query = exchange.getRequestURI().getRawQuery();
+        String query = exchange.uri().getRawQuery();
         return query != null
                 && Stream.of(query.split("&")).anyMatch(part -> part.equals(name) || part.startsWith(name + "="));
     }

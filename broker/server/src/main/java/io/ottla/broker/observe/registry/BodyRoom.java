@@ -2,16 +2,12 @@ package io.ottla.broker.observe.registry;
 
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
-import io.ottla.schemas.rest.RestApi;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 
-/** The memory that one request holds for its body and its answer. Used by its thread. */
+/** The memory that one request holds while its body is parsed, and until the port takes its answer. Used by its thread. */
 final class BodyRoom implements AutoCloseable {
     /** Each request may have this much without asking. So large ones cannot starve the usual ones. */
     private static final int OWN_BYTES = 16 << 10;
@@ -26,20 +22,12 @@ final class BodyRoom implements AutoCloseable {
         this.sharedBytes = sharedBytes;
     }
 
-    /** Takes room only for bytes that have arrived, since a client may announce more than it sends. */
-    String read(InputStream in) throws IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        for (byte[] piece = in.readNBytes(OWN_BYTES); piece.length > 0; piece = in.readNBytes(OWN_BYTES)) {
-            if (body.size() + piece.length > RestApi.BODY_BYTES_MAX) {
-                throw new Refusal(Reason.TOO_LARGE, "The body has more than " + RestApi.BODY_BYTES_MAX + " bytes.");
-            }
-            growTo(body.size() + piece.length);
-            body.writeBytes(piece);
-        }
+    String decode(byte[] body) {
+        growTo(body.length);
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(body.toByteArray()))
+                    .decode(ByteBuffer.wrap(body))
                     .toString();
         } catch (CharacterCodingException invalid) {
             throw new Refusal(Reason.BAD_REQUEST, "The body must be text in UTF-8.");

@@ -1,9 +1,8 @@
 package io.ottla.broker.observe.registry;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.observe.web.Sites;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
@@ -69,17 +68,15 @@ public final class Gate {
 
     /** The caller ends the connection's attachments after the request. */
     ConnectionInfo connectionOf(HttpExchange exchange) {
-        var connection = new ConnectionInfo(-1, listener, exchange.getLocalAddress(), exchange.getRemoteAddress());
-        if (exchange instanceof HttpsExchange encrypted) {
-            connection.attachments().get(SSLSession.class, encrypted::getSSLSession);
-        }
+        var connection = new ConnectionInfo(-1, listener, exchange.localAddress(), exchange.remoteAddress());
+        exchange.tlsSession().ifPresent(session -> connection.attachments().get(SSLSession.class, () -> session));
         return connection;
     }
 
     Requester admit(HttpExchange exchange, ConnectionInfo connection) {
-        Session session = sessionOf(exchange.getRequestHeaders().getFirst("Authorization"));
+        Session session = sessionOf(exchange.header("Authorization"));
         // The audit log and plug-ins need an API.
-        ApiKey api = Sites.isChange(exchange.getRequestMethod()) ? ApiKey.PRODUCE : ApiKey.METADATA;
+        ApiKey api = Sites.isChange(exchange.method()) ? ApiKey.PRODUCE : ApiKey.METADATA;
         return UserRights.requester(authorizer, session, connection, api, clockMs.getAsLong());
     }
 

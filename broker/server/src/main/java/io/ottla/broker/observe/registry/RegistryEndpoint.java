@@ -1,15 +1,14 @@
 package io.ottla.broker.observe.registry;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.http.HttpPort;
+import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.web.Answers;
-import io.ottla.broker.observe.web.HttpListener;
 import io.ottla.broker.observe.web.KnownHosts;
-import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.schemas.Requester;
 import io.ottla.broker.schemas.SchemaService;
 import io.ottla.schemas.decide.Reason;
@@ -21,7 +20,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -34,19 +32,13 @@ import java.util.concurrent.TimeoutException;
  * #serve}, it answers that the broker is starting.
  */
 public final class RegistryEndpoint implements AutoCloseable {
-    private static final int BACKLOG = 1_000;
-    private static final int EXCHANGES_MAX = 1_000;
-    private static final long EXCHANGE_PATIENCE_MS = 60_000;
     private static final long ANSWER_PATIENCE_MS = 50_000;
 
     /** A body takes several times its size while it is decoded and parsed. */
     private static final int ROOM_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 64, RestApi.BODY_BYTES_MAX, 256 << 20);
 
-    private static final int PIECE_BYTES = 32 << 10;
-    private static final long DISCARDED_BYTES_MAX = 16L * RestApi.BODY_BYTES_MAX;
-
-    private final HttpListener listener;
+    private final HttpPort listener;
     private final RegistryGuard guard;
     private final Metrics metrics;
     private final Semaphore room = new Semaphore(ROOM_BYTES);
@@ -65,10 +57,9 @@ public final class RegistryEndpoint implements AutoCloseable {
     public RegistryEndpoint(InetSocketAddress address, KnownHosts hosts, Optional<TlsSockets> tls, Metrics metrics)
             throws IOException {
         this.metrics = metrics;
-        this.listener = tls.isPresent() ? HttpsListener.bind(address, tls.get()) : HttpListener.bind(address, BACKLOG);
+        this.listener = HttpPort.bind(address, tls);
         this.guard = new RegistryGuard(hosts, address().getAddress().isLoopbackAddress());
-        listener.start(
-                Map.of("/", this::handle), new Exchanges(listener.threads(), EXCHANGES_MAX, EXCHANGE_PATIENCE_MS));
+        listener.start(this::handle);
     }
 
     public InetSocketAddress address() {
@@ -87,8 +78,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        try (exchange;
-                BodyRoom own = new BodyRoom(room, ROOM_BYTES)) {
+        try (BodyRoom own = new BodyRoom(room, ROOM_BYTES)) {
             Response response;
             try {
                 response = answer(exchange, own);
@@ -96,14 +86,13 @@ public final class RegistryEndpoint implements AutoCloseable {
             } catch (Refusal refusal) {
                 response = Response.error(refusal.reason(), refusal.getMessage());
                 own.close();
-                Answers.discardRest(exchange.getRequestBody(), DISCARDED_BYTES_MAX);
             }
             send(exchange, response);
         }
     }
 
     private Response answer(HttpExchange exchange, BodyRoom own) throws IOException {
-        guard.check(exchange.getRequestMethod(), exchange.getRequestHeaders()::getFirst);
+        guard.check(exchange.method(), exchange::header);
         Serving now = serving;
         if (now == null) {
             throw new Refusal(Reason.BUSY, "The broker is starting.");
@@ -111,8 +100,7 @@ public final class RegistryEndpoint implements AutoCloseable {
         ConnectionInfo connection = now.gate().connectionOf(exchange);
         try {
             Requester requester = now.gate().admit(exchange, connection);
-            Request request = Request.of(
-                    exchange.getRequestMethod(), target(exchange.getRequestURI()), own.read(exchange.getRequestBody()));
+            Request request = Request.of(exchange.method(), target(exchange.uri()), own.decode(body(exchange)));
             return now.service().answer(request, requester).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -121,6 +109,19 @@ public final class RegistryEndpoint implements AutoCloseable {
             throw new Refusal(Reason.TIMEOUT, "The registry has not answered in time. A change may still take effect.");
         } finally {
             connection.attachments().closed();
+        }
+    }
+
+    private static byte[] body(HttpExchange exchange) throws IOException {
+        try {
+            return exchange.body(RestApi.BODY_BYTES_MAX);
+        } catch (HttpRefusal e) {
+            throw switch (e.status()) {
+                case HttpRefusal.BODY_TOO_LARGE ->
+                    new Refusal(Reason.TOO_LARGE, "The body has more than " + RestApi.BODY_BYTES_MAX + " bytes.");
+                case HttpRefusal.UNAVAILABLE -> new Refusal(Reason.BUSY, "The body was not read: " + e.getMessage());
+                default -> new Refusal(Reason.BAD_REQUEST, "The body was not read: " + e.getMessage());
+            };
         }
     }
 
@@ -134,22 +135,14 @@ public final class RegistryEndpoint implements AutoCloseable {
     private void send(HttpExchange exchange, Response response) throws IOException {
         metrics.counter(MetricName.of("schema_requests_total", "status", Integer.toString(response.status())))
                 .increment();
-        Headers headers = exchange.getResponseHeaders();
-        String accepted =
-                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Accept"), "");
+        String accepted = Objects.requireNonNullElse(exchange.header("Accept"), "");
         boolean wantsPlainJson = accepted.contains("application/json") && !accepted.contains("vnd.schemaregistry");
         String type = wantsPlainJson ? "application/json" : Response.MEDIA_TYPE;
-        Answers.forbidCachingAndSniffing(headers);
+        Answers.forbidCachingAndSniffing(exchange);
         if (response.status() == Reason.NOT_LOGGED_IN.status()) {
-            Answers.askForLogin(headers);
+            Answers.askForLogin(exchange);
         }
-        byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
-        Answers.send(exchange, response.status(), type, body.length, out -> {
-            // Java's server keeps a buffer of twice the largest write, for each connection.
-            for (int at = 0; at < body.length; at += PIECE_BYTES) {
-                out.write(body, at, Math.min(PIECE_BYTES, body.length - at));
-            }
-        });
+        exchange.send(response.status(), type, response.body().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Stops serving, without waiting for requests in progress. */

@@ -2,9 +2,9 @@
  * The HTTP endpoint of the schema registry.
  *
  * <pre>
- *   connection ─► Exchanges ─► RegistryGuard ─► Gate ─► BodyRoom ─► SchemaService
- *                 a thread,    other sites,     login,   memory for
- *                 a deadline   media type       rights   bodies
+ *   HttpPort ─► RegistryGuard ─► Gate ─► BodyRoom ─► SchemaService
+ *   limits,     other sites,     login,   memory to
+ *   deadlines   media type       rights   parse bodies
  * </pre>
  */
 package io.ottla.broker.observe.registry;

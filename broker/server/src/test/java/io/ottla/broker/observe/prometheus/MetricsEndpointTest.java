@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.metrics.Sample;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -12,7 +13,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,6 +127,40 @@ class MetricsEndpointTest {
 
         assertThat(client.send(request(path).build(), BodyHandlers.ofString()).body())
                 .isEqualTo(line + "\n");
+    }
+
+    @Test
+    void scrapesBeyondTheLimitAreRefusedAndHealthChecksGoOn() throws Exception {
+        CompletableFuture<List<Sample>> slow = new CompletableFuture<>();
+        endpoint.serveAlso(slow::join);
+        List<CompletableFuture<HttpResponse<String>>> scrapes = Stream.generate(
+                        () -> client.sendAsync(request().build(), BodyHandlers.ofString()))
+                .limit(21)
+                .toList();
+        try {
+            Object first = CompletableFuture.anyOf(scrapes.toArray(CompletableFuture<?>[]::new))
+                    .get(60, TimeUnit.SECONDS);
+
+            assertThat(((HttpResponse<?>) first).body()).asString().contains("at most 20 scrapes");
+            assertThat(client.send(request("/livez").build(), BodyHandlers.ofString())
+                            .body())
+                    .isEqualTo("alive\n");
+        } finally {
+            slow.complete(List.of());
+        }
+        assertThat(scrapes)
+                .filteredOn(scrape -> scrape.join().statusCode() == 200)
+                .hasSize(20);
+    }
+
+    @Test
+    void aLongSectionComesWholeBeforeTheOwnMetrics() throws Exception {
+        String own = client.send(request().build(), BodyHandlers.ofString()).body();
+        String section = "pushed 1\n".repeat(50_000);
+        endpoint.serveFirst(() -> (out, format) -> out.write(section));
+
+        assertThat(client.send(request().build(), BodyHandlers.ofString()).body())
+                .isEqualTo(section + own);
     }
 
     @Test

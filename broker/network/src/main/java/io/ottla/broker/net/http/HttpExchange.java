@@ -1,0 +1,220 @@
+package io.ottla.broker.net.http;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.ottla.broker.net.http.ResponseSender.Part;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A request and its response, as a handler sees them. Used by the request's thread.
+ *
+ * <p>A response belongs to the port once it is passed on, so its bytes must not change. Only {@link #body} and {@link
+ * #sendPart} wait for the client. The response to HEAD has no body, whatever the handler passes.
+ */
+public final class HttpExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
+    private static final byte[] NOTHING = {};
+
+    private final HttpConnection connection;
+    private final Executor loop;
+    private final HttpRequest request;
+    private final Transport.Ends ends;
+    private final URI uri;
+    private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
+
+    private boolean isInParts;
+    private boolean isAnswered;
+    private long keptBytes;
+
+    HttpExchange(HttpConnection connection, Executor loop, HttpRequest request, Transport.Ends ends)
+            throws HttpRefusal {
+        this.connection = connection;
+        this.loop = loop;
+        this.request = request;
+        this.ends = ends;
+        try {
+            this.uri = new URI(request.uri());
+        } catch (URISyntaxException e) {
+            throw new HttpRefusal(HttpRefusal.MALFORMED, "the request's target is not a valid URI");
+        }
+        if (uri.getRawPath() == null || !uri.getRawPath().startsWith("/")) {
+            throw new HttpRefusal(HttpRefusal.NOT_FOUND, "a path begins with a slash");
+        }
+    }
+
+    public String method() {
+        return request.method().name();
+    }
+
+    /** The target of the request. Its path begins with a slash. */
+    public URI uri() {
+        return uri;
+    }
+
+    /** Returns the first value of a request's header; null if the request lacks it. */
+    public String header(String name) {
+        return request.headers().get(name);
+    }
+
+    public List<String> headers(String name) {
+        return request.headers().getAll(name);
+    }
+
+    public InetSocketAddress localAddress() {
+        return ends.local();
+    }
+
+    public InetSocketAddress remoteAddress() {
+        return ends.remote();
+    }
+
+    /** Empty on a port without TLS. */
+    public Optional<SSLSession> tlsSession() {
+        return ends.tls();
+    }
+
+    /** Refuses a body that is announced as too large, without waiting for it. */
+    public void checkBodySize(int bytesMax) throws HttpRefusal {
+        if (HttpUtil.getContentLength(request, 0L) > bytesMax) {
+            throw HttpRefusal.bodyBeyond(bytesMax);
+        }
+    }
+
+    /**
+     * Waits for the whole body. Called at most once, before the response. The port discards a body that is not read.
+     *
+     * @throws HttpRefusal when the body is too large or malformed, or the port lacks memory. A response can follow
+     * @throws IOException when the connection is closed, as for a client that is too slow
+     */
+    public byte[] body(int bytesMax) throws IOException {
+        checkBodySize(bytesMax);
+        return await(done -> connection.gather(bytesMax, done));
+    }
+
+    /** Sets a header of the response. */
+    public void setHeader(String name, String value) {
+        responseHeaders.set(name, value);
+    }
+
+    /**
+     * Passes a whole response on. A large one may wait a few seconds for memory.
+     *
+     * @throws IOException when the connection is closed, or the port has answered that it lacks memory
+     */
+    public void send(int status, String type, byte[] body) throws IOException {
+        setHeader("Content-Type", type);
+        sendWhole(status, body);
+    }
+
+    public void sendWithoutBody(int status) throws IOException {
+        sendWhole(status, NOTHING);
+    }
+
+    private void sendWhole(int status, byte[] body) throws IOException {
+        responseHeaders.set("Content-Length", body.length);
+        pass(head(status), body, true);
+    }
+
+    /**
+     * Begins a response of unknown length, which ends when the handler returns.
+     *
+     * @param bytesKept the memory that the handler keeps for later parts. It counts against the port's limit
+     */
+    public void beginParts(int status, String type, byte[] first, long bytesKept) throws IOException {
+        setHeader("Content-Type", type);
+        if (request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+            setHeader("Connection", "close");
+        } else if (!isHead()) {
+            setHeader("Transfer-Encoding", "chunked");
+        }
+        isInParts = true;
+        keptBytes = bytesKept;
+        pass(head(status), first, false);
+    }
+
+    /** Passes on a further part, once the client has read the one before it. */
+    public void sendPart(byte[] part) throws IOException {
+        pass(null, part, false);
+    }
+
+    private boolean isHead() {
+        return method().equals("HEAD");
+    }
+
+    private HttpResponse head(int status) {
+        if (!HttpUtil.isKeepAlive(request)) {
+            setHeader("Connection", "close");
+        } else if (request.protocolVersion().equals(HttpVersion.HTTP_1_0) && !responseHeaders.contains("Connection")) {
+            setHeader("Connection", "keep-alive");
+        }
+        HttpResponse head = ResponseSender.head(status);
+        head.headers().add(responseHeaders);
+        return head;
+    }
+
+    private void pass(HttpResponse head, byte[] bytes, boolean isLast) throws IOException {
+        byte[] sent = isHead() ? NOTHING : bytes;
+        Part part = new Part(head, sent, Math.max(keptBytes, sent.length), isLast);
+        this.<Void>await(taken -> connection.send(part, taken));
+        isAnswered = isLast;
+    }
+
+    /** Runs a step on the port's loop, and waits for its result. */
+    private <T> T await(Consumer<CompletableFuture<T>> step) throws IOException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            loop.execute(() -> step.accept(result));
+            return result.get();
+        } catch (RejectedExecutionException portClosed) {
+            throw HttpConnection.closed();
+        } catch (ExecutionException e) {
+            throw (IOException) e.getCause();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the port closes");
+        }
+    }
+
+    /** Runs the handler, and ends the response. Without a whole response, the connection is closed. */
+    void handleBy(HttpPort.Handler handler) {
+        try {
+            handler.handle(this);
+            if (isInParts) {
+                keptBytes = 0;
+                pass(null, NOTHING, true);
+            }
+        } catch (IOException e) {
+            LOG.debug("A request of {} has ended early", connection, e);
+        } catch (RuntimeException e) {
+            LOG.error("A request of {} failed", connection, e);
+        } finally {
+            end(isAnswered);
+        }
+    }
+
+    private void end(boolean isWhole) {
+        try {
+            loop.execute(() -> connection.endHandler(isWhole));
+        } catch (RejectedExecutionException portClosed) {
+            // The port has closed all its connections.
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.ottla.broker.net.http;
+
+import io.ottla.broker.net.FileLimit;
+
+/**
+ * The limits of one HTTP port. Time is counted in checks, so a pause of the port's loop, however long, counts as one.
+ *
+ * @param memoryBytes for all requests and responses that are larger than {@link #OWN_BYTES}
+ * @param checkMs the time between two checks of the deadlines
+ */
+record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
+    /** For the request line, and again for all headers. A proxy with logins may add large tokens and cookies. */
+    static final int HEAD_BYTES_MAX = 64 << 10;
+
+    static final int HEADERS_MAX = 100;
+
+    /** A request or a response up to this size needs none of the port's memory. So large ones cannot starve it. */
+    static final int OWN_BYTES = 16 << 10;
+
+    /** For a client to begin a request, to finish its head, or to read the next piece of a response. */
+    static final int PATIENCE_CHECKS = 30;
+
+    static final int BODY_CHECKS = 60;
+
+    /** For a refused client to read the refusal. */
+    static final int CLOSING_CHECKS = 3;
+
+    /** A connection without progress for this long loses its memory to one that needs it. */
+    static final int STALLED_CHECKS = 2;
+
+    /** For a large response to get its memory. Stalled connections give way sooner. */
+    static final int MEMORY_CHECKS = 2 * STALLED_CHECKS;
+
+    private static final int CONNECTIONS_MAX = 1_000;
+    private static final int CONNECTIONS_MIN = 32;
+
+    /** Three ports fit into the eighth of the open files that logs and Kafka's connections leave. */
+    private static final int FILES_PER_CONNECTION = 32;
+
+    private static final long MEMORY_BYTES_MAX = 32 << 20;
+    private static final long CHECK_MS = 1_000;
+
+    static HttpLimits ofThisProcess() {
+        return of(
+                FileLimit.ofThisProcess().orElse(Integer.MAX_VALUE),
+                Runtime.getRuntime().maxMemory());
+    }
+
+    static HttpLimits of(int openFilesMax, long heapBytes) {
+        return new HttpLimits(
+                Math.clamp(openFilesMax / FILES_PER_CONNECTION, CONNECTIONS_MIN, CONNECTIONS_MAX),
+                Math.min(MEMORY_BYTES_MAX, heapBytes / 16),
+                CHECK_MS);
+    }
+
+    /** Leaves some connections to newcomers, so that they learn of this limit. */
+    int handledMax() {
+        return connectionsMax - Math.ceilDiv(connectionsMax, 10);
+    }
+
+    /** The part of the memory for requests whose heads are unfinished. */
+    long headsBytes() {
+        return memoryBytes / 16;
+    }
+
+    HttpRefusal noMemoryForHeads() {
+        return new HttpRefusal(
+                HttpRefusal.UNAVAILABLE,
+                "this port has " + (headsBytes() >> 10)
+                        + " KiB for unfinished headers, and these have stalled longest");
+    }
+
+    HttpRefusal noConnection() {
+        return new HttpRefusal(
+                HttpRefusal.UNAVAILABLE,
+                "this port has its limit of " + connectionsMax + " connections, and this one has stalled longest");
+    }
+
+    HttpRefusal noHandler() {
+        return new HttpRefusal(
+                HttpRefusal.UNAVAILABLE, "this port handles at most " + handledMax() + " requests at once: try again");
+    }
+
+    HttpRefusal noMemory() {
+        return new HttpRefusal(
+                HttpRefusal.UNAVAILABLE,
+                "this port has " + (memoryBytes >> 10)
+                        + " KiB for large requests and responses, and they are in use: try again");
+    }
+
+    /** @param part of the request */
+    HttpRefusal late(String part, int checks) {
+        return new HttpRefusal(
+                HttpRefusal.TIMEOUT,
+                "the " + part + " of a request must arrive within " + Math.ceilDiv(checks * checkMs, 1_000) + " s");
+    }
+}

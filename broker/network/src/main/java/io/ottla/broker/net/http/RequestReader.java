@@ -1,0 +1,224 @@
+package io.ottla.broker.net.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.AsciiString;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Decodes the requests of one connection, only as far as it is asked to. In a pipeline, Netty's decoder would turn all
+ * received bytes into objects at once, which take many times their size. Used by the port's loop.
+ */
+final class RequestReader {
+    private final ChannelHandlerContext context;
+    private final Queue<HttpObject> decoded = new ArrayDeque<>(2);
+
+    /** The bytes that are not decoded yet. */
+    private ByteBuf input = Unpooled.EMPTY_BUFFER;
+
+    /** Null between requests, since it keeps a buffer as long as the longest line. */
+    private Decoder decoder;
+
+    /** The decoded bytes of the present request, except for the content of its body. */
+    private long lineBytes;
+
+    private boolean hasInputEnded;
+    private boolean isComplete;
+    private boolean isBroken;
+
+    RequestReader(ChannelHandlerContext context) {
+        this.context = context;
+    }
+
+    void add(ByteBuf received) {
+        if (!input.isReadable()) {
+            input = Unpooled.buffer(received.readableBytes());
+        }
+        input.discardReadBytes().writeBytes(received);
+    }
+
+    void endInput() {
+        hasInputEnded = true;
+    }
+
+    boolean hasInput() {
+        return input.isReadable();
+    }
+
+    boolean hasInputEnded() {
+        return hasInputEnded;
+    }
+
+    /** True if the present request has been read to its end. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** True after bytes that are not HTTP. The start of the next request is then unknown. */
+    boolean isBroken() {
+        return isBroken;
+    }
+
+    /** A decoded line is kept twice: as a text, and in the decoder's buffer. */
+    long heldBytes() {
+        return input.capacity() + 2 * lineBytes;
+    }
+
+    /** Returns the request line and the headers; empty until all of them have arrived. Called only with input. */
+    Optional<HttpRequest> head() throws HttpRefusal {
+        if (decoder == null) {
+            byte first = input.getByte(input.readerIndex());
+            // Netty would skip such bytes, and a client of Kafka or of TLS would wait in vain.
+            if (first < ' ' && first != '\r' && first != '\n') {
+                throw broken(HttpRefusal.MALFORMED, "this port speaks HTTP");
+            }
+            decoder = new Decoder();
+        }
+        if (!(next() instanceof HttpRequest head)) {
+            return Optional.empty();
+        }
+        List<String> encodings = head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+        if (!encodings.isEmpty() && !String.join(",", encodings).equalsIgnoreCase("chunked")) {
+            throw broken(HttpRefusal.NOT_IMPLEMENTED, "the only Transfer-Encoding here is chunked");
+        }
+        return Optional.of(head);
+    }
+
+    /** Passes on the content of the body, as far as it has arrived. */
+    void body(Consumer<ByteBuf> pieces) throws HttpRefusal {
+        while (!isComplete && next() instanceof HttpContent piece) {
+            pieces.accept(piece.content());
+            isComplete = piece instanceof LastHttpContent;
+            piece.release();
+        }
+    }
+
+    /** Forgets the present request. Bytes of the next one stay. */
+    void endRequest() {
+        decoded.forEach(ReferenceCountUtil::release);
+        decoded.clear();
+        decoder = null;
+        lineBytes = 0;
+        isComplete = false;
+    }
+
+    void discardAll() {
+        endRequest();
+        input = Unpooled.EMPTY_BUFFER;
+    }
+
+    /** Returns null if more bytes are needed. */
+    private HttpObject next() throws HttpRefusal {
+        int left = Integer.MAX_VALUE;
+        while (decoded.isEmpty() && input.isReadable() && input.readableBytes() < left) {
+            left = input.readableBytes();
+            decoded.addAll(decoder.step());
+        }
+        if (!input.isReadable()) {
+            input = Unpooled.EMPTY_BUFFER;
+        }
+        HttpObject next = decoded.poll();
+        if (next == null && hasInputEnded) {
+            throw broken(HttpRefusal.MALFORMED, "the request is incomplete");
+        }
+        if (next != null && next.decoderResult().isFailure()) {
+            ReferenceCountUtil.release(next);
+            throw refusalFor(next.decoderResult().cause());
+        }
+        return next;
+    }
+
+    private HttpRefusal refusalFor(Throwable cause) {
+        String size = (HttpLimits.HEAD_BYTES_MAX >> 10) + " KiB";
+        return switch (cause) {
+            case TooLongHttpLineException line ->
+                broken(HttpRefusal.LINE_TOO_LONG, "the first line of a request has at most " + size);
+            case TooLongHttpHeaderException headers ->
+                broken(
+                        HttpRefusal.HEADERS_TOO_LARGE,
+                        "a request has at most " + HttpLimits.HEADERS_MAX + " headers, of " + size + " together");
+            default -> broken(HttpRefusal.MALFORMED, "the request is not valid HTTP");
+        };
+    }
+
+    private HttpRefusal broken(int status, String message) {
+        isBroken = true;
+        return new HttpRefusal(status, message);
+    }
+
+    /** Decodes one request. */
+    private final class Decoder extends HttpRequestDecoder {
+        private int headers;
+
+        /** The longest line among the chunks, or more. */
+        private int chunkLineBytes;
+
+        private boolean hasHead;
+
+        Decoder() {
+            super(new HttpDecoderConfig()
+                    .setMaxInitialLineLength(HttpLimits.HEAD_BYTES_MAX)
+                    .setMaxHeaderSize(HttpLimits.HEAD_BYTES_MAX));
+        }
+
+        List<HttpObject> step() throws HttpRefusal {
+            List<Object> out = new ArrayList<>(2);
+            int before = input.readerIndex();
+            int headersBefore = headers;
+            try {
+                decode(context, input, out);
+            } catch (Exception e) {
+                throw refusalFor(e);
+            }
+            int bytes = input.readerIndex() - before;
+            for (Object each : out) {
+                bytes -= each instanceof HttpContent piece ? piece.content().readableBytes() : 0;
+            }
+            count(bytes, !hasHead || headers > headersBefore);
+            hasHead |= !out.isEmpty();
+            return out.stream().map(HttpObject.class::cast).toList();
+        }
+
+        /** @param areKept false for the line before a chunk, which only makes the decoder's buffer grow */
+        private void count(int bytes, boolean areKept) {
+            if (areKept) {
+                lineBytes += bytes;
+            } else if (bytes > chunkLineBytes) {
+                lineBytes += bytes - chunkLineBytes;
+                chunkLineBytes = bytes;
+            }
+        }
+
+        /** Called for each header, also for those after the last chunk. */
+        @Override
+        protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+            if (++headers > HttpLimits.HEADERS_MAX) {
+                throw new TooLongHttpHeaderException();
+            }
+            return super.splitHeaderName(line, start, length);
+        }
+
+        /** A proxy might take the other one for the request's end. */
+        @Override
+        protected void handleTransferEncodingChunkedWithContentLength(HttpMessage message) {
+            throw new IllegalArgumentException("both Transfer-Encoding and Content-Length");
+        }
+    }
+}
