@@ -164,7 +164,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     }
 
     private void handle(HttpRequest head) throws HttpRefusal {
-        if (!occupancy.canHandleMore()) {
+        boolean hasBody = HttpUtil.isTransferEncodingChunked(head) || HttpUtil.getContentLength(head, 0L) > 0;
+        if (!occupancy.canHandleMore(hasBody)) {
             throw limits.noHandler();
         }
         HttpExchange exchange = new HttpExchange(this, context.executor(), head, transport.ends());

@@ -53,9 +53,12 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
                 CHECK_MS);
     }
 
-    /** Leaves some connections to newcomers, so that they learn of this limit. */
-    int handledMax() {
-        return connectionsMax - Math.ceilDiv(connectionsMax, 10);
+    /**
+     * Leaves some connections to newcomers, so that they learn of this limit. Requests with a body get fewer, since a
+     * flood of them keeps handlers busy before it shows that their bodies stall.
+     */
+    int handledMax(boolean hasBody) {
+        return connectionsMax - Math.ceilDiv(connectionsMax, hasBody ? 5 : 10);
     }
 
     /** The part of the memory for requests whose heads are unfinished. */
@@ -78,7 +81,9 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
 
     HttpRefusal noHandler() {
         return new HttpRefusal(
-                HttpRefusal.UNAVAILABLE, "this port handles at most " + handledMax() + " requests at once: try again");
+                HttpRefusal.UNAVAILABLE,
+                "this port handles at most " + handledMax(false) + " requests at once, and " + handledMax(true)
+                        + " with a body: try again");
     }
 
     HttpRefusal noMemory() {

@@ -85,8 +85,8 @@ final class Occupancy {
         waiting.remove(connection);
     }
 
-    boolean canHandleMore() {
-        return held.size() - waiting.size() < limits.handledMax();
+    boolean canHandleMore(boolean hasBody) {
+        return held.size() - waiting.size() < limits.handledMax(hasBody);
     }
 
     /**

@@ -88,6 +88,17 @@ class HttpLimitsTest {
     }
 
     @Test
+    void requestsWithBodiesLeaveThreadsToOthers() throws Exception {
+        for (int request = 0; request < 8; request++) {
+            port.send(post("/held", 1) + "a");
+        }
+        port.held.acquire(8);
+
+        assertThat(response(port.send(post("/echo", 5)))).startsWith("503").contains("8 with a body");
+        assertThat(response(port.send(GET))).isEqualTo("200 /a");
+    }
+
+    @Test
     void whileTheMemoryIsInUseOnlySmallRequestsAreServed() throws Exception {
         String large = "a".repeat(MEMORY_BYTES / 2);
         for (int request = 0; request < 2; request++) {
