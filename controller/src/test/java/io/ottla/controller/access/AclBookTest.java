@@ -19,6 +19,10 @@ class AclBookTest {
         return new Acl(ResourceKind.TOPIC.code(), "t", Acl.LITERAL, "User:a", host, Operation.READ.code(), Acl.ALLOW);
     }
 
+    private static Acl rule(Operation operation, byte permission) {
+        return new Acl(ResourceKind.TOPIC.code(), "t", Acl.LITERAL, "User:a", "*", operation.code(), permission);
+    }
+
     private static boolean mayRead(AclBook book, String address) {
         return may(book, address, Operation.READ);
     }
@@ -53,6 +57,18 @@ class AclBookTest {
 
         assertThat(mayRead(both.minus(FIRST), "10.0.0.1")).isTrue();
         assertThat(mayRead(both.minus(FIRST).minus(SECOND), "10.0.0.1")).isFalse();
+    }
+
+    @Test
+    void eachOfSeveralDenialsForOneClientAndResourceApplies() {
+        AclBook book = AclBook.EMPTY
+                .plus(FIRST, rule(Operation.READ, Acl.DENY))
+                .plus(SECOND, rule(Operation.WRITE, Acl.DENY))
+                .plus(new Uuid(0, 3), rule(Operation.ALL, Acl.ALLOW));
+
+        assertThat(may(book, "10.0.0.1", Operation.READ)).isFalse();
+        assertThat(may(book, "10.0.0.1", Operation.WRITE)).isFalse();
+        assertThat(may(book, "10.0.0.1", Operation.DELETE)).isTrue();
     }
 
     @Test

@@ -42,7 +42,7 @@ class StandardAuthorizerTest {
     private static final ResourceKind[] KINDS = {ResourceKind.TOPIC, ResourceKind.GROUP};
 
     @Test
-    @Seeded(60)
+    @Seeded(1_000)
     void randomRulesGrantTheSameAsInKafka(Seeds seeds) {
         long allowed = seeds.sum(StandardAuthorizerTest::compare);
         long asked = seeds.count() * QUESTIONS;
@@ -66,7 +66,9 @@ class StandardAuthorizerTest {
             int rules = 1 + random.nextInt(30);
             for (int question = 0; question < QUESTIONS; question++) {
                 if (ids.size() < rules || random.nextInt(10) == 0) {
-                    Acl acl = acl(random);
+                    Acl acl = ids.isEmpty() || random.nextBoolean()
+                            ? acl(random)
+                            : besides(book.byId().get(ids.get(random.nextInt(ids.size()))), random);
                     if (!book.contains(acl)) {
                         Uuid id = new Uuid(seed, question);
                         ids.add(id);
@@ -123,6 +125,19 @@ class StandardAuthorizerTest {
                 HOSTS.get(random.nextInt(HOSTS.size())),
                 OPERATIONS.get(random.nextInt(OPERATIONS.size())).code(),
                 random.nextInt(3) == 0 ? Acl.DENY : Acl.ALLOW);
+    }
+
+    /** Returns another rule for the same client and resource, which chance alone seldom makes. */
+    private static Acl besides(Acl known, Random random) {
+        Acl other = acl(random);
+        return new Acl(
+                known.resourceType(),
+                known.resourceName(),
+                known.patternType(),
+                known.principal(),
+                known.host(),
+                other.operation(),
+                other.permissionType());
     }
 
     private static StandardAcl kafkas(Acl acl) {
