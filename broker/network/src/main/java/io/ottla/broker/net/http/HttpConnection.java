@@ -141,6 +141,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     }
 
     private void readFirstByte() {
+        reader.skipLineEnds();
         if (reader.hasInput()) {
             awaitClient(Phase.HEAD, HttpLimits.PATIENCE_CHECKS);
             readHead();

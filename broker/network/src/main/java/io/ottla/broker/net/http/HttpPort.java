@@ -41,6 +41,9 @@ public final class HttpPort implements AutoCloseable {
     private static final int READ_BYTES_MIN = 512;
     private static final int READ_BYTES_MAX = 8 << 10;
 
+    /** A head that has arrived is read in one turn. Otherwise it counts as unfinished, and may be evicted. */
+    private static final int READS_IN_A_TURN = 16;
+
     /** The pool has chunks of 256 KiB, since the port's buffers are small. */
     private static final int POOL_PAGE_BYTES = 8192;
 
@@ -103,7 +106,8 @@ public final class HttpPort implements AutoCloseable {
                         new PooledByteBufAllocator(true, 1, 1, POOL_PAGE_BYTES, POOL_CHUNK_PAGES_LOG2, 0, 0, false))
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
-                        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, 4 * READ_BYTES_MIN, READ_BYTES_MAX))
+                        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, 4 * READ_BYTES_MIN, READ_BYTES_MAX)
+                                .maxMessagesPerRead(READS_IN_A_TURN))
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)

@@ -58,6 +58,20 @@ final class RequestReader {
         hasInputEnded = true;
     }
 
+    /** Some clients end a body with a line end that they do not count. It begins no request. */
+    void skipLineEnds() {
+        while (input.isReadable() && isLineEnd(input.getByte(input.readerIndex()))) {
+            input.skipBytes(1);
+        }
+        if (!input.isReadable()) {
+            input = Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    private static boolean isLineEnd(byte next) {
+        return next == '\r' || next == '\n';
+    }
+
     boolean hasInput() {
         return input.isReadable();
     }
@@ -86,7 +100,7 @@ final class RequestReader {
         if (decoder == null) {
             byte first = input.getByte(input.readerIndex());
             // Netty would skip such bytes, and a client of Kafka or of TLS would wait in vain.
-            if (first < ' ' && first != '\r' && first != '\n') {
+            if (first < ' ') {
                 throw broken(HttpRefusal.MALFORMED, "this port speaks HTTP");
             }
             decoder = new Decoder();
@@ -97,6 +111,10 @@ final class RequestReader {
         List<String> encodings = head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
         if (!encodings.isEmpty() && !String.join(",", encodings).equalsIgnoreCase("chunked")) {
             throw broken(HttpRefusal.NOT_IMPLEMENTED, "the only Transfer-Encoding here is chunked");
+        }
+        // Netty takes these headers for a body of eight bytes. Behind a proxy, those belong to another request.
+        if (head.headers().contains("Sec-WebSocket-Key1") && head.headers().contains("Sec-WebSocket-Key2")) {
+            throw broken(HttpRefusal.MALFORMED, "this port has no WebSockets");
         }
         return Optional.of(head);
     }

@@ -90,6 +90,15 @@ class HttpProtocolTest {
     }
 
     @Test
+    void aLineEndAfterABodyIsNoRequest() throws IOException {
+        Socket client = port.send(post("/echo", 2) + "hi\n");
+        client.shutdownOutput();
+
+        assertThat(response(client)).isEqualTo("200 hi");
+        assertThat(rest(client)).isEmpty();
+    }
+
+    @Test
     void aRequestWithoutAResponseEndsItsConnection() throws IOException {
         assertThat(rest(port.send("GET /silent HTTP/1.1\n\n"))).isEmpty();
     }
@@ -106,6 +115,10 @@ class HttpProtocolTest {
                 Arguments.of("400", "not valid HTTP", post("/echo", -1)),
                 Arguments.of("400", "not valid HTTP", CHUNKED.replace("\n\n", "\nContent-Length: 1\n\n")),
                 Arguments.of("400", "not a valid URI", "GET /%zz HTTP/1.1\n\n"),
+                Arguments.of(
+                        "400",
+                        "no WebSockets",
+                        "GET /a HTTP/1.1\nSec-WebSocket-Key1: 1\nSec-WebSocket-Key2: 2\n\nGET /b HTTP/1.1\n\n"),
                 Arguments.of("404", "slash", "OPTIONS * HTTP/1.1\n\n"),
                 Arguments.of("501", "chunked", "POST /echo HTTP/1.1\nTransfer-Encoding: gzip, chunked\n\n"));
     }
