@@ -57,6 +57,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Referrer-Policy", "no-referrer");
 
+    private final BodyQueue bodies = new BodyQueue(Runtime.getRuntime().maxMemory());
     private final HttpPort server;
     private final Guard guard;
     private final LongSupplier clockMs;
@@ -190,6 +191,18 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
+        int takenBytes = 0;
+        try {
+            takenBytes = exchange.method().equals("POST") ? bodies.enter(exchange.announcedBytes()) : 0;
+            respond(exchange);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            bodies.leave(takenBytes);
+        }
+    }
+
+    private void respond(HttpExchange exchange) throws IOException, InterruptedException {
         Answer answer;
         try (Turn turn =
                 new Turn(weights, Weight.of(exchange.method(), exchange.uri().getRawPath()))) {
@@ -197,11 +210,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             send(exchange, answer);
         }
         if (LiveAnswers.isLive(exchange) && answer.status() == OK) {
-            try {
-                live.follow(exchange, () -> api(exchange), answer.body());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            live.follow(exchange, () -> api(exchange), answer.body());
         }
     }
 

@@ -91,9 +91,14 @@ public final class HttpExchange {
         return ends.tls();
     }
 
+    /** The size of the body by its header; 0 for a body in chunks. */
+    public long announcedBytes() {
+        return HttpUtil.getContentLength(request, 0L);
+    }
+
     /** Refuses a body that is announced as too large, without waiting for it. */
     public void checkBodySize(int bytesMax) throws HttpRefusal {
-        if (HttpUtil.getContentLength(request, 0L) > bytesMax) {
+        if (announcedBytes() > bytesMax) {
             throw HttpRefusal.bodyBeyond(bytesMax);
         }
     }
