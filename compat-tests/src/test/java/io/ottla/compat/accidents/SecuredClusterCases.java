@@ -86,10 +86,11 @@ class SecuredClusterCases {
             checkRecords();
 
             follow("Remove a user");
+            // The producer logs in again only because the nodes have ended its connections.
             Await.until(() -> {
                 Future<?> unused = producer.send(new ProducerRecord<>(TOPIC, "late"));
                 return producer.metrics().entrySet().stream()
-                        .anyMatch(each -> each.getKey().name().equals("failed-reauthentication-total")
+                        .anyMatch(each -> each.getKey().name().equals("failed-authentication-total")
                                 && (double) each.getValue().metricValue() > 0);
             });
             producer.close(Duration.ZERO);
@@ -108,7 +109,6 @@ class SecuredClusterCases {
 
     private void start(String... names) throws IOException {
         for (String host : names) {
-            hosts.type("sed -i s/reauth.ms=600000/reauth.ms=5000/ hosts/" + host + "/ottla/server.properties");
             hosts.start(host, blocks("Start the nodes").getFirst());
         }
         Stream.of(names).forEach(hosts::awaitReady);
