@@ -25,7 +25,7 @@ class DistributionTest {
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|schemas|controller|plugin-bridge|broker|program)",
             "ottla-broker-(network|replicas|coordinators|server|transfer|console|library)",
-            "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
+            "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|codec-http|resolver)",
             "netty-tcnative-classes",
             "jctools-core",
             "pcollections",
