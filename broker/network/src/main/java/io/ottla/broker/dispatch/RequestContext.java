@@ -2,6 +2,7 @@ package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
+import io.ottla.storage.budget.Sender;
 
 /**
  * The facts about a request besides its body. Immutable, so it may be passed to other threads.
@@ -23,4 +24,12 @@ public record RequestContext(
         String clientId,
         int requestBytes,
         long receivedAtMs,
-        Access access) {}
+        Access access) {
+
+    /** The client that this request is charged to. */
+    public Sender sender() {
+        return principal.equals(Principal.ANONYMOUS)
+                ? Sender.withoutLogin(connection.remote().getAddress().getHostAddress(), clientId)
+                : Sender.ofUser(principal.toString());
+    }
+}
