@@ -130,10 +130,14 @@ await check('a request that the browser refuses to make is a fault of the page',
   match(logged.join(), /^TypeError/)
 })
 
-await check('a page leaves the password in its address out of its requests, and goes to the address without it', async () => {
+await check('a page logs in by the password in its address, leaves it out of its requests, and goes to the address without it', async () => {
   const asked = []
-  const { run, said } = await open(200, address => new Promise(() => asked.push(address)), 'http://olga:sesame@localhost:9405/behind/proxy/#/topics')
-  deepStrictEqual([asked, said], [['live/topics?sort=rate'], []])
+  const { run, said } = await open(200, async (address, request) => {
+    asked.push(address + await request.text())
+    return new Response('{}', { status: address === 'login' ? 200 : 401 })
+  }, 'http://olga:ses%40me@localhost:9405/behind/proxy/#/topics')
+  await until('the next address', () => run('location.replacement'))
+  deepStrictEqual([asked, said], [['api/me', 'login{"name":"olga","password":"ses@me"}'], []])
   strictEqual(run('location.replacement'), 'http://localhost:9405/behind/proxy/#/topics')
   strictEqual((await open(503)).run('location.replacement'), undefined)
 })

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
+import { submitLogin } from './form.mjs'
 import { fits } from './layout.mjs'
 import { startBroker, UGLY } from './load.mjs'
 
@@ -48,7 +49,7 @@ const SETTINGS = {
   'ottla.provision.files': folder
 }
 
-let broker, browser, page, link, prompts
+let broker, browser, page, link
 const troubles = []
 
 const button = name => page.getByRole('button', { name, exact: true })
@@ -56,27 +57,20 @@ const sees = text => page.getByText(text).first().waitFor()
 const figure = text => page.locator('.figures div', { hasText: text }).waitFor()
 const texts = selector => page.locator(selector).filter({ visible: true }).allInnerTexts()
 
-// Opens a browser profile, in which these users answer the questions for a password, one after the other.
-const logIn = (...users) => openAs(users[0], broker.console, users)
-
-async function openAs (user, address, users) {
+// Opens a new browser profile.
+async function open (address) {
   await page?.context().close()
   page = await (await browser.newContext()).newPage()
   page.setDefaultTimeout(PATIENCE_MS)
   page.on('pageerror', error => troubles.push(error.message))
   page.on('response', answer => answer.status() === 403 && troubles.push(answer.url()))
   page.on('dialog', dialog => dialog.accept())
-  const session = await page.context().newCDPSession(page)
-  const unlessAborted = (method, parameters) => session.send(method, parameters).catch(() => {})
-  prompts = 0
-  session.on('Fetch.requestPaused', ({ requestId }) => unlessAborted('Fetch.continueRequest', { requestId }))
-  session.on('Fetch.authRequired', ({ requestId }) => {
-    const username = users[prompts++]
-    unlessAborted('Fetch.continueWithAuth', { requestId, authChallengeResponse: username ? { response: 'ProvideCredentials', username, password: PASSWORD } : { response: 'CancelAuth' } })
-  })
-  await session.send('Fetch.enable', { handleAuthRequests: true, patterns: [{ resourceType: 'Document' }] })
   await page.goto(address)
-  await page.locator('#user', { hasText: user }).waitFor()
+}
+
+async function logIn (user) {
+  await open(broker.console)
+  await submitLogin(page, user, PASSWORD)
 }
 
 // Opens a page, which must have exactly these buttons for changes, and no blank for a lacking right.
@@ -161,13 +155,11 @@ const STEPS = {
   },
 
   async 'the next user of her browser has to log in, and her link shows him the same search' () {
-    await logIn('olga', 'sam')
+    await logIn('olga')
     await button('Log out').click()
     await sees('You are logged out')
     doesNotMatch(await page.locator('body').innerText(), /pay\.|olga/)
-    strictEqual(prompts, 1)
-    await button('Log in').click()
-    await page.locator('#user', { hasText: 'sam' }).waitFor()
+    await submitLogin(page, 'sam', PASSWORD)
     await page.goto(link)
     await sees('Searched to the end: 6 found')
     deepStrictEqual([await page.getByRole('searchbox').inputValue(), await page.locator('[name=partition]').inputValue()], [FIND, '1'])
@@ -177,15 +169,14 @@ const STEPS = {
   },
 
   async 'a password in the address logs her in, and is gone after her logout' () {
-    await openAs('olga', `${broker.console.replace('//', `//olga:${PASSWORD}@`)}/#/topics/pay.notes`, ['sam'])
+    await open(`${broker.console.replace('//', `//olga:${PASSWORD}@`)}/#/topics/pay.notes`)
     await page.locator('[name=partition]').selectOption('2')
     await button('Copy link').click()
     strictEqual(await page.locator('.link').innerText(), `${broker.console}/#/topics/pay.notes?partition=2`)
-    strictEqual(prompts, 0)
     await button('Log out').click()
     await sees('You are logged out')
-    await button('Log in').click()
-    await page.locator('#user bdi').waitFor()
+    await page.reload()
+    await submitLogin(page, 'sam', PASSWORD)
     deepStrictEqual(await texts('#user bdi'), ['sam'])
   },
 

@@ -5,6 +5,7 @@ import { deepStrictEqual, match, ok, rejects, strictEqual } from 'node:assert'
 import { setTimeout as sleep } from 'node:timers/promises'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
+import { submitLogin } from './form.mjs'
 import { fits } from './layout.mjs'
 import { startBroker } from './load.mjs'
 import { startNginx } from './nginx.mjs'
@@ -41,11 +42,12 @@ const inDialog = name => page.locator(`dialog [name="${name}"]`)
 const sees = text => page.getByText(text).first().waitFor()
 
 async function open ({ username, password }, hash) {
-  const opened = await browser.newPage({ httpCredentials: { username, password } })
+  const opened = await browser.newPage()
   opened.setDefaultTimeout(PATIENCE_MS)
   opened.troubles = []
   opened.on('pageerror', error => opened.troubles.push(error.message))
   await opened.goto(`${proxy.url}/${hash}`)
+  await submitLogin(opened, username, password)
   return opened
 }
 

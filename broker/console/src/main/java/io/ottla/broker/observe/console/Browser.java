@@ -16,8 +16,7 @@ final class Browser {
     }
 
     /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
-    static Body body(HttpExchange exchange, Turn turn) throws Refusal {
-        int bytesMax = Body.bytesMax(exchange.uri().getRawPath());
+    static Body body(HttpExchange exchange, int bytesMax, Turn turn) throws Refusal {
         try {
             exchange.checkBodySize(bytesMax);
         } catch (HttpRefusal e) {

@@ -6,16 +6,13 @@ import io.ottla.broker.net.http.HttpPort;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
 import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.KnownHosts;
-import io.ottla.broker.observe.web.secure.PasswordLogins;
-import io.ottla.broker.observe.web.secure.Users;
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
-import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.json.JsonObject;
@@ -34,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves the console over HTTP or HTTPS: web pages about this broker and its cluster. Each request has its own thread.
  *
- * <p>The console takes on the TLS and the logins of a listener for clients. With logins, every request needs the name
- * and password of a user, and each user has an {@link Api} of its own.
+ * <p>The console takes on the TLS and the logins of a listener for clients. With logins, every request for facts
+ * needs a user, whom {@link Entrance} finds, and each user has an {@link Api} of its own.
  *
  * <p>The port is opened before the broker writes anything. If the port is in use, the start fails. Until
  * {@link #serve}, the API answers that the broker is starting.
@@ -43,8 +40,10 @@ import org.slf4j.LoggerFactory;
 public final class ConsoleEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleEndpoint.class);
     private static final int OK = 200;
-    private static final int USERS_MAX = 20;
     static final String API = "/api/";
+
+    /** Marks the requests of the console's page. It has a form, so the browser must not ask for a password itself. */
+    private static final String PAGE_HEADER = "X-Ottla-Page";
 
     /**
      * Headers that restrict the browser. It runs only the console's own scripts, sends requests only to the console, and
@@ -72,8 +71,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
 
-    /** @param users the APIs of the users of a broker with logins */
-    private record Serving(ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Users<Api>> users) {}
+    /** @param entrance empty for a broker without logins */
+    private record Serving(ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -160,34 +159,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Users<Api>> users = logins.map(
-                sasl -> new Users<>(new PasswordLogins(sasl, security), new UserApis(known), clockMs, USERS_MAX));
-        serving.set(new Serving(known, own, allowed, users));
-    }
-
-    /** Logs in to the broker, and makes the APIs of users. */
-    private final class UserApis implements Users.Broker<Api> {
-        private final ClusterClient.Home known;
-
-        UserApis(ClusterClient.Home known) {
-            this.known = known;
-        }
-
-        @Override
-        public void check(ClientLogin login) throws IOException {
-            BrokerConnection.toHome(known.as(login), ClusterClient.ANSWER_TIMEOUT_MS)
-                    .close();
-        }
-
-        @Override
-        public Api create(ClientLogin login) {
-            return newApi(known.as(login));
-        }
-
-        @Override
-        public boolean isRefused(Api api) {
-            return api.isLoginRefused();
-        }
+        Optional<Entrance> entrance = logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, clockMs));
+        entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
+        serving.set(new Serving(known, own, allowed, entrance));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -223,7 +197,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (now != null && now.own().registry().isPresent()) {
             exchange.setHeader("X-Ottla-Schemas", "true");
         }
-        if (answer.status() == Refusal.UNAUTHORIZED) {
+        if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null) {
             Answers.askForLogin(exchange);
         }
         if (LiveAnswers.isLive(exchange)) {
@@ -246,12 +220,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     exchange.header("Sec-Fetch-Mode"),
                     exchange.header(Guard.OWN_HEADER)));
             String path = exchange.uri().getRawPath();
-            if (logins.isPresent()) {
-                if (path.equals(Logout.PATH)) {
-                    return Answer.json(OK, Logout.answer(exchange));
+            if (logins.isPresent() && !PageFile.isPublic(path, exchange.header("Accept"))) {
+                if (path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
+                    return Answer.json(
+                            OK, entrance().logIn(exchange, Browser.body(exchange, Entrance.LOGIN_BYTES_MAX, turn)));
                 }
-                // Files need a login, too. So the browser asks for the password before the page is there.
-                Api unused = apiOfUser(exchange);
+                if (path.equals(Entrance.LOGOUT)) {
+                    return Answer.json(OK, entrance().logOut(exchange));
+                }
+                Api unused = api(exchange);
             }
             if (LiveAnswers.isLive(exchange)) {
                 return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
@@ -281,7 +258,10 @@ public final class ConsoleEndpoint implements AutoCloseable {
         String query = exchange.uri().getRawQuery();
         return switch (exchange.method()) {
             case "GET", "HEAD" -> api(exchange).get(path, query);
-            case "POST" -> api(exchange).post(path, query, Browser.body(exchange, turn), Browser.caller(exchange));
+            case "POST" -> {
+                Body body = Browser.body(exchange, Body.bytesMax(exchange.uri().getRawPath()), turn);
+                yield api(exchange).post(path, query, body, Browser.caller(exchange));
+            }
             default -> throw new Refusal(405, "only GET and POST are answered");
         };
     }
@@ -289,7 +269,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** The API for a request. It is created for the first one, so that its classes are loaded only then. */
     private Api api(HttpExchange exchange) throws Refusal, IOException {
         if (logins.isPresent()) {
-            return apiOfUser(exchange);
+            return entrance().apiOf(exchange);
         }
         ClusterClient.Home known = serving().home();
         if (api.get() == null) {
@@ -310,17 +290,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         return known;
     }
 
-    private Api apiOfUser(HttpExchange exchange) throws Refusal, IOException {
-        String authorization = exchange.header("Authorization");
-        if (Logout.isLoggedOut(authorization)) {
-            throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
-        }
-        Users<Api> users = serving().users().orElseThrow();
-        try {
-            return users.find(authorization).orElseThrow(Refusal::wrongLogin);
-        } catch (Users.TooManyUsersException e) {
-            throw Refusal.unavailable("too many others use the console: try again");
-        }
+    private Entrance entrance() throws Refusal {
+        return serving().entrance().orElseThrow();
     }
 
     /** Stops serving, without waiting for requests in progress. */

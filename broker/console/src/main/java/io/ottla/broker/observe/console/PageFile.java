@@ -7,16 +7,18 @@ import java.util.Map;
 
 /** A file of the console's page, from the jar. */
 record PageFile(String type, byte[] content) {
+    private static final String PAGE = "/console.html";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     /** The files of the page, with their types. */
     private static final Map<String, String> FILES = Map.ofEntries(
-            Map.entry("/console.html", "text/html; charset=utf-8"),
+            Map.entry(PAGE, "text/html; charset=utf-8"),
             Map.entry("/console.css", "text/css; charset=utf-8"),
             Map.entry("/elements.js", SCRIPT),
             Map.entry("/words.js", SCRIPT),
             Map.entry("/requests.js", SCRIPT),
             Map.entry("/rights.js", SCRIPT),
+            Map.entry("/login.js", SCRIPT),
             Map.entry("/dialog.js", SCRIPT),
             Map.entry("/actions.js", SCRIPT),
             Map.entry("/pages.js", SCRIPT),
@@ -37,11 +39,26 @@ record PageFile(String type, byte[] content) {
             Map.entry("/group.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));
 
+    /**
+     * Tells if a path needs no login. The files hold no facts, and a browser needs them to show the form. A script that
+     * asks for the page itself is asked for its login.
+     *
+     * @param accept the header {@code Accept}; null if the request has none
+     */
+    static boolean isPublic(String path, String accept) {
+        String name = nameOf(path);
+        return name.equals(PAGE) ? accept != null && accept.contains("text/html") : FILES.containsKey(name);
+    }
+
+    private static String nameOf(String path) {
+        return path.equals("/") ? PAGE : path;
+    }
+
     static PageFile read(String method, String path) throws IOException, Refusal {
         if (!method.equals("GET") && !method.equals("HEAD")) {
             throw new Refusal(405, "only GET is answered here");
         }
-        String name = path.equals("/") ? "/console.html" : path;
+        String name = nameOf(path);
         String type = FILES.get(name);
         if (type == null) {
             throw Refusal.notFound("there is no such page");

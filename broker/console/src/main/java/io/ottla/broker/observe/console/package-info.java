@@ -3,7 +3,7 @@
  *
  * <pre>
  *  browsers ──► ConsoleEndpoint ──► Guard     refuses unknown host names, and pages of other sites
- *                    │        └─────► Users     logs in to the broker as the user, if clients need a login
+ *                    │        └─────► Entrance  finds the user by a session or HTTP Basic, if clients need a login
  *                    │
  *                   Api           one for each user; one for all without logins
  *                    │

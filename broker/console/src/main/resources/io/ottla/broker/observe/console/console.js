@@ -40,11 +40,11 @@ function pause () {
   following.abort()
 }
 
-/** Replaces all that the user has seen, and asks no more. Another request would make the browser ask for a password. */
+/** Replaces all that the user has seen, and asks no more. */
 function end (content) {
   hasEnded = true
   pause()
-  page.leave?.()
+  page?.leave?.()
   announce()
   document.querySelectorAll('dialog').forEach(dialog => dialog.close())
   document.body.className = 'ended'
@@ -73,8 +73,6 @@ async function refresh () {
   } catch (failure) {
     if (failure.status === 403 || failure.status === 404) await renewRights([], signal).then(showHeader, logFault)
     if (signal.aborted) return
-    // The browser has asked for a password, and the user gave none.
-    if (failure.status === 401) return end(loginOffer('You are not logged in'))
     say(plain(explain(failure, 'The broker does not answer. Trying again.')))
     main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
@@ -128,6 +126,5 @@ document.addEventListener('visibilitychange', () => document.hidden ? pause() : 
 addEventListener('click', event => event.target.id === 'skip' && focusOn(main, event))
 addEventListener('keydown', event => event.key === '/' && !event.target.closest('input, textarea, select') &&
   focusOn(main.querySelector('input[type=search]'), event))
-// A password in the address would log its user in at each reload, even after a logout. The browser has the login by now.
-if (new URL(document.baseURI).username !== '') location.replace(HOME + location.search + location.hash)
-go()
+if (new URL(document.baseURI).username === '') go()
+else logInBy(new URL(document.baseURI))

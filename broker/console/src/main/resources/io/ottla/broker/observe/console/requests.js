@@ -37,13 +37,16 @@ const withSafeName = path => path.replace(/^(\w+\/\w+)\/(\.{0,2})(?=$|[/?])([^?]
 /** Makes a request. It fails as unanswered unless its whole answer arrives within `PATIENCE_MS`. */
 async function request (path, options = {}) {
   const signal = AbortSignal.any([AbortSignal.timeout(PATIENCE_MS), options.signal].filter(Boolean))
+  // With this header, the broker does not make the browser ask for a password.
+  const headers = { 'X-Ottla-Page': '1', ...options.headers }
   // For a request that the browser refuses to make, fetch would fail as it does without a network.
-  const made = new Request(new URL(withSafeName(path), HOME), { ...options, signal })
+  const made = new Request(new URL(withSafeName(path), HOME), { ...options, headers, signal })
   const answer = await overNetwork(fetch(made))
   if (answer.headers?.has('X-Ottla-Writes')) {
     writes = answer.headers.get('X-Ottla-Writes')
     hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
   }
+  if (answer.status === 401) askForLogin()
   if (!answer.ok) throw await failure(answer)
   return answer
 }
@@ -51,8 +54,10 @@ async function request (path, options = {}) {
 const textIn = async answer => overNetwork((await answer).text())
 const ask = async (path, options) => JSON.parse(await textIn(request(`api/${path}`, options)))
 
+const postTo = (path, body) => request(path, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })
+
 /** Returns the answer as text. */
-const post = (path, body) => textIn(request(`api/${path}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body }))
+const post = (path, body) => textIn(postTo(`api/${path}`, body))
 
 async function failure (answer) {
   const { error } = await answer.json().catch(() => ({ error: `the console answered with ${answer.status}` }))

@@ -1,8 +1,6 @@
 // The user who is logged in, and that user's rights. Pages offer only what the brokers will allow.
 'use strict'
 
-/** The login that replaces the user's in the browser. `Logout` accepts it. */
-const PLACEHOLDER = 'logged-out'
 const RESOURCES_MAX = 100
 
 let me = { user: null, unlimited: true, askedAt: 0 }
@@ -28,22 +26,3 @@ function showHeader () {
   document.getElementById('locked').hidden = canChange() || !mayOnCluster('ALTER_CONFIGS')
   patch(document.getElementById('user'), me.user === null ? [] : [h('bdi', { title: 'You are logged in as this user' }, nameOf(me.user)), button('Log out', logOut)])
 }
-
-/** Only XMLHttpRequest can give the browser a login to keep. */
-const replaceLogin = () => new Promise(resolve => {
-  const post = Object.assign(new XMLHttpRequest(), { onloadend: resolve })
-  post.open('POST', 'logout', true, PLACEHOLDER, PLACEHOLDER)
-  post.timeout = PATIENCE_MS
-  post.setRequestHeader('X-Ottla-Console', '1')
-  post.send()
-})
-
-async function logOut () {
-  end(head('Logging out'))
-  await replaceLogin()
-  const { loggedOut } = await request('logout').then(answer => answer.json()).catch(() => ({}))
-  end(loggedOut ? loginOffer('You are logged out') : [head('You may still be logged in'),
-    h('p', { class: 'warning' }, 'The browser or a proxy has kept your password, or the broker does not answer. Close all windows of the browser.')])
-}
-
-const loginOffer = title => [head(title), button('Log in', () => location.reload())]

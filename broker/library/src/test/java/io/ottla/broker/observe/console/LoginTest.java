@@ -268,7 +268,7 @@ class LoginTest {
 
     @Test
     void everyRequestWithoutALoginIsAnsweredWithTheQuestionForOne() throws Exception {
-        for (String path : new String[] {"/", "/console.js", "/api/now", "/live/now", "/none"}) {
+        for (String path : new String[] {"/", "/console.html", "/api/now", "/live/now", "/none"}) {
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://" + broker.consoleEndpoint().orElseThrow() + path))
                     .build();

@@ -112,7 +112,33 @@ public final class Users<T> {
         if (user != null && Math.abs(nowMs - user.checkedAtMs()) < CHECKED_MS) {
             return Optional.of(user.value());
         }
-        for (PasswordLogin login : logins.of(credentials.get())) {
+        return logIn(credentials.get(), key, nowMs);
+    }
+
+    /** Like {@link #find}, but always logs in to the broker. So a password that has just been changed is refused. */
+    public Optional<T> logIn(String authorization) throws IOException, TooManyUsersException {
+        Optional<Credentials> credentials = BasicCredentials.read(authorization);
+        return credentials.isEmpty()
+                ? Optional.empty()
+                : logIn(credentials.get(), hash(credentials.get()), clockMs.getAsLong());
+    }
+
+    /** Returns the user's name if the broker has accepted this login before. Does not ask the broker. */
+    public Optional<String> nameIfKnown(String authorization) {
+        return BasicCredentials.read(authorization)
+                .filter(credentials -> known.containsKey(hash(credentials)))
+                .map(Credentials::user);
+    }
+
+    /** Forgets the users who have sent no request for this long, with their passwords. */
+    public void forgetUnusedFor(long unusedMs) {
+        long nowMs = clockMs.getAsLong();
+        known.values().removeIf(user -> Math.abs(nowMs - user.usedAtMs()) >= unusedMs);
+    }
+
+    private Optional<T> logIn(Credentials credentials, String key, long nowMs)
+            throws IOException, TooManyUsersException {
+        for (PasswordLogin login : logins.of(credentials)) {
             try {
                 broker.check(login);
                 return Optional.of(keep(key, login, nowMs));

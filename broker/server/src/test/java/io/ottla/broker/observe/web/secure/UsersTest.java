@@ -87,6 +87,20 @@ class UsersTest {
     }
 
     @Test
+    void aUserWithoutRequestsIsForgotten() throws Exception {
+        String alice = "Basic YWxpY2U6b2xk";
+        assertThat(users.logIn(alice)).isPresent();
+        nowMs += 999;
+        users.forgetUnusedFor(1_000);
+        assertThat(users.nameIfKnown(alice)).hasValue("alice");
+
+        nowMs++;
+        users.forgetUnusedFor(1_000);
+
+        assertThat(users.nameIfKnown(alice)).isEmpty();
+    }
+
+    @Test
     void aLoginIsKeptForAWhileAndThenRepeated() throws Exception {
         Object first = find("alice", "old").orElseThrow();
         nowMs += Users.CHECKED_MS - 1;
