@@ -1,5 +1,8 @@
 package io.ottla.controller.decide;
 
+import io.ottla.storage.budget.Sender;
+import java.util.Optional;
+
 /**
  * A request to the controller. Any thread may submit one through {@link io.ottla.controller.Controller#submit}; the
  * controller's thread then calls {@link #decide}.
@@ -10,6 +13,11 @@ public interface Command<R> {
 
     /** Returns the records to write and the reply, or an error. Must not change the controller's state. */
     Decision<R> decide(DecisionInput input);
+
+    /** The client that is charged for the metadata that this command adds; empty for a node's own commands. */
+    default Optional<Sender.Source> sentBy() {
+        return Optional.empty();
+    }
 
     /** The name for log lines. */
     default String name() {

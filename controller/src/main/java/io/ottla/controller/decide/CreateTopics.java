@@ -2,6 +2,7 @@ package io.ottla.controller.decide;
 
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -17,8 +18,9 @@ import java.util.Optional;
  *
  * @param topics with different names
  * @param validateOnly checks the request and writes nothing
+ * @param sentBy the client in whose place a broker creates the topics. A controller on another node does not learn it
  */
-public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
+public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional<Sender.Source> sentBy)
         implements Mutation<List<CreateTopics.Outcome>> {
     /**
      * The highest number of partitions that one request may ask for. A request for more is refused as a whole, before
@@ -31,6 +33,10 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
 
     /** Stands for the default number of partitions or replicas. */
     public static final int DEFAULT = -1;
+
+    public CreateTopics(List<NewTopic> topics, boolean validateOnly) {
+        this(topics, validateOnly, Optional.empty());
+    }
 
     /**
      * A topic to create.

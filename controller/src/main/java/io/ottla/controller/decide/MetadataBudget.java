@@ -5,11 +5,14 @@ import io.ottla.controller.image.Footprint;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.Sender;
+import io.ottla.storage.budget.Stake;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Counts the metadata and the replicas of a node against its {@link StateBudget}, and refuses what clients would add
@@ -23,6 +26,9 @@ public final class MetadataBudget {
 
     private final int nodeId;
     private final Account account;
+    /** Follows the decided metadata, which is ahead of the counted. */
+    private final Stake stake = new Stake(0);
+
     private boolean hasCounted;
 
     public MetadataBudget(int nodeId, StateBudget budget) {
@@ -40,12 +46,42 @@ public final class MetadataBudget {
     /** Counts a committed image. Every node does this, whether it decides or not. */
     public void count(ClusterImage image) {
         long bytes = image.footprint().on(nodeId);
+        if (bytes < account.bytes()) {
+            // Another controller may have decided this.
+            stake.resize(bytes);
+        }
         if (hasCounted) {
             account.set(bytes);
         } else {
             account.setStored(bytes);
         }
         hasCounted = true;
+    }
+
+    /**
+     * Runs a command, and charges its client for what it adds.
+     *
+     * @param decided returns the image with all decisions so far
+     */
+    public void charging(Optional<Sender.Source> client, Supplier<ClusterImage> decided, Runnable command) {
+        if (client.isEmpty()) {
+            command.run();
+            return;
+        }
+        long beforeBytes = decided.get().footprint().on(nodeId);
+        stake.resize(beforeBytes);
+        account.chargeTo(client.get());
+        try {
+            command.run();
+            long growth = decided.get().footprint().on(nodeId) - beforeBytes;
+            if (growth > 0) {
+                stake.add(account, growth);
+            } else if (growth < 0) {
+                stake.remove(account, -growth);
+            }
+        } finally {
+            account.endCharging();
+        }
     }
 
     /**

@@ -60,6 +60,10 @@ final class MetadataMachine {
 
     /** Decides {@code pending}, stages the resulting records and applies them to the image. */
     void execute(PendingCommand<?> pending, long nowMs) {
+        rules.budget().charging(pending.sentBy(), builder::image, () -> decideAndApply(pending, nowMs));
+    }
+
+    private void decideAndApply(PendingCommand<?> pending, long nowMs) {
         DecisionInput input = new DecisionInput(
                 builder.image(), nowMs, log.nextOffset(), quorum.voterFacts(), random, sessions, rules, Policy.NONE);
         if (pending.decide(input) instanceof Decision.Accepted<?> accepted) {

@@ -5,7 +5,9 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,10 @@ final class PendingCommand<R> {
     PendingCommand(Command<R> command, CommandReply<R> reply) {
         this.command = command;
         this.reply = reply;
+    }
+
+    Optional<Sender.Source> sentBy() {
+        return command.sentBy();
     }
 
     /** Decides the command. The caller carries out the decision. After an exception, only this command is refused. */

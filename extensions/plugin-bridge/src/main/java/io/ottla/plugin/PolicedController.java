@@ -10,6 +10,7 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.Policy;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -86,6 +87,11 @@ public final class PolicedController implements Controller {
             }
             unseen.add(proposal);
             return Optional.of(UNDECIDED);
+        }
+
+        @Override
+        public Optional<Sender.Source> sentBy() {
+            return command.sentBy();
         }
 
         @Override

@@ -9,19 +9,55 @@ public final class Account {
     /** At most {@link #bytes}. */
     private long inheritedBytes;
 
+    /** Null while the owner works for no client. */
+    private Sender.Source source;
+
     Account(StateBudget budget, StateKind kind) {
         this.budget = budget;
         this.kind = kind;
     }
 
-    /** See {@link StateBudget#admitsNew}. */
-    public boolean admitsNew(long moreBytes) {
-        return budget.admitsNew(kind, moreBytes);
+    /** Names the client that the owner works for, until {@link #endCharging}. Questions and {@link Stake}s go by it. */
+    public void chargeTo(Sender.Source client) {
+        source = client;
     }
 
-    /** See {@link StateBudget#admitsGrowth}. */
+    public void endCharging() {
+        source = null;
+    }
+
+    public boolean hasSender() {
+        return source != null;
+    }
+
+    /** The holder of the present sender; null without one. */
+    Holder holder() {
+        return source == null ? null : budget.holders(kind).holderOf(source.sender());
+    }
+
+    /** Adds to what the present sender holds, and returns its holder. Returns null without a sender. */
+    Holder charge(long moreBytes) {
+        if (source == null) {
+            return null;
+        }
+        Sender sender = source.sender();
+        Holder holder = budget.holders(kind).holderOf(sender);
+        holder.add(sender.clientId(), moreBytes, !budget.fits(moreBytes));
+        return holder;
+    }
+
+    /** Tells if the node may keep a new thing, such as a group. Counts and logs a refusal. */
+    public boolean admitsNew(long moreBytes) {
+        return budget.hasRoomForNew(kind, moreBytes) || budget.admitsToShare(kind, source, moreBytes);
+    }
+
+    /**
+     * Tells if a thing may grow, such as a group by a member. Counts and logs a refusal.
+     *
+     * @param sizeBytes what the thing takes now
+     */
     public boolean admitsGrowth(long sizeBytes, long moreBytes) {
-        return budget.admitsGrowth(kind, sizeBytes, moreBytes);
+        return budget.hasRoomForGrowth(kind, sizeBytes, moreBytes) || budget.admitsToShare(kind, source, moreBytes);
     }
 
     /** Asks for a new thing if {@code sizeBytes} is 0, and for growth otherwise. */

@@ -1,7 +1,9 @@
 package io.ottla.storage.budget;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -19,6 +21,9 @@ import org.slf4j.LoggerFactory;
  *       producers can write while a client creates groups without end.
  *   <li>A thing that exists may grow while it is small beside the rest of the reserve. So a group gets its members back
  *       after a restart, and the largest groups are refused first.
+ *   <li>A client that holds little of a kind may go on for both, and for half a reserve more. It gets at most half of
+ *       what the others have left, and all clients of an address get seven eighths. So other clients still create
+ *       groups while one client creates them without end.
  * </ul>
  *
  * <p>State that the node keeps in place of another node raises the limit, by half at most. So a failover takes no room
@@ -34,6 +39,19 @@ public final class StateBudget {
     private static final int RESERVES_IN_LIMIT = 32;
     /** A thing may grow past the limit until it is so many times as large as the rest of the reserve. */
     private static final int SIZE_TO_REST = 4;
+
+    /**
+     * All reserves together. Metrics and manifests never spend theirs, which pays for the further halves of groups,
+     * transactions, producers and metadata.
+     */
+    private static final int RESERVES = 8;
+
+    /** A client with more than this part of all holdings of a kind has no share of the reserve. */
+    private static final int LARGE_HOLDINGS_IN_ALL = 4;
+    /** The clients of one address may spend so many times the rest of the reserve. */
+    private static final int ORIGIN_TO_REST = 7;
+    /** A holding below this part of the limit is never large. It explains nothing, so it is not named either. */
+    private static final int SMALL_HOLDINGS_IN_LIMIT = 64;
 
     /** Above this level, the log and the console warn. */
     public static final int WARNING_PERCENT = 80;
@@ -58,6 +76,12 @@ public final class StateBudget {
         private final AtomicLong spentBytes = new AtomicLong();
         /** The refusals since the budget was last calm. */
         private final AtomicLong refusals = new AtomicLong();
+
+        private final Holders holders;
+
+        private Counts(StateKind kind) {
+            holders = new Holders(kind);
+        }
     }
 
     /** @param onRefusal called for each refusal, on the thread that asked */
@@ -66,7 +90,7 @@ public final class StateBudget {
         this.ownLimitBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVES_IN_LIMIT;
         for (StateKind kind : KINDS) {
-            counts.put(kind, new Counts());
+            counts.put(kind, new Counts(kind));
         }
     }
 
@@ -85,40 +109,83 @@ public final class StateBudget {
         return new Account(this, kind);
     }
 
-    /** Tells if the node may keep a new thing, such as a group or a producer. Counts and logs a refusal. */
-    public boolean admitsNew(StateKind kind, long bytes) {
-        boolean isAdmitted = fits(bytes)
-                || (usedBytes(kind) + bytes <= limitBytes() / 2
-                        && counts.get(kind).spentBytes.get() + bytes <= reserveBytes / 2);
-        return isAdmitted || refuse(kind);
+    boolean hasRoomForNew(StateKind kind, long bytes) {
+        return fits(bytes)
+                || (usedBytes(kind) + bytes <= limitBytes() / 2 && spentBytes(kind) + bytes <= reserveBytes / 2);
+    }
+
+    boolean hasRoomForGrowth(StateKind kind, long sizeBytes, long bytes) {
+        return fits(bytes) || sizeBytes + bytes <= SIZE_TO_REST * (reserveBytes - spentBytes(kind) - bytes);
     }
 
     /**
-     * Tells if a thing may grow, such as a group by a member. Counts and logs a refusal.
+     * Has the last word on a request for which its kind has no room. Counts and logs a refusal.
      *
-     * @param sizeBytes what the thing takes now
+     * @param source null if the request is of no client
      */
-    public boolean admitsGrowth(StateKind kind, long sizeBytes, long bytes) {
-        boolean isAdmitted = fits(bytes)
-                || sizeBytes + bytes
-                        <= SIZE_TO_REST
-                                * (reserveBytes - counts.get(kind).spentBytes.get() - bytes);
-        return isAdmitted || refuse(kind);
+    boolean admitsToShare(StateKind kind, Sender.Source source, long bytes) {
+        if (source != null && hasShare(kind, source.sender(), bytes)) {
+            return true;
+        }
+        onRefusal.accept(kind);
+        long count = counts.get(kind).refusals.incrementAndGet();
+        // A flood gets a line each time that it has doubled.
+        if (Long.bitCount(count) == 1) {
+            String to = source == null ? "" : ", to " + source.sender();
+            LOG.error("{}{} (refusal {} of this kind{})", refusal(kind), holderSentence(), count, to);
+        }
+        return false;
+    }
+
+    private boolean hasShare(StateKind kind, Sender sender, long bytes) {
+        long limitBytes = limitBytes();
+        long spentBytes = spentBytes(kind);
+        // Stored state counts here too. Otherwise, each restart would give a flood a whole share again.
+        long ofKind = reserveBytes * 3 / 2 - Math.max(spentBytes, usedBytes(kind) - limitBytes);
+        long rest = Math.min(ofKind, limitBytes + RESERVES * reserveBytes - usedBytes()) - bytes;
+        Holder.Amounts own = holders(kind).amountsOf(sender);
+        long largeBytes =
+                Math.max(limitBytes / SMALL_HOLDINGS_IN_LIMIT, holders(kind).bytes() / LARGE_HOLDINGS_IN_ALL);
+        return own.bytes() <= largeBytes
+                && Math.min(own.spentBytes(), spentBytes) + bytes <= rest
+                && Math.min(holders(kind).spentBytesOf(sender.origin()), spentBytes) + bytes <= ORIGIN_TO_REST * rest;
+    }
+
+    private long spentBytes(StateKind kind) {
+        return counts.get(kind).spentBytes.get();
+    }
+
+    Holders holders(StateKind kind) {
+        return counts.get(kind).holders;
+    }
+
+    /** The client that holds the most of any kind. Empty if each holds little, as after a restart. */
+    public Optional<Holding> largestHolding() {
+        return counts.values().stream()
+                .flatMap(each -> each.holders.largest().stream())
+                .max(Comparator.comparingLong(Holding::bytes))
+                .filter(holding -> holding.bytes() > limitBytes() / SMALL_HOLDINGS_IN_LIMIT);
+    }
+
+    /** Only for the log, since a refused client may not learn the names of others. */
+    private String holderSentence() {
+        return largestHolding()
+                .map(most -> ". Since the node's start, " + most.holder() + " has added the most: about "
+                        + size(most.bytes()) + " of " + most.kind().words())
+                .orElse("");
+    }
+
+    public StateKind largestKind() {
+        StateKind largest = KINDS[0];
+        for (StateKind kind : KINDS) {
+            largest = usedBytes(kind) > usedBytes(largest) ? kind : largest;
+        }
+        return largest;
     }
 
     /** Tells if so many more bytes stay within the limit. For state that a client can do without, such as a cache. */
     public boolean fits(long bytes) {
         return bytes <= 0 || total.get() + bytes <= limitBytes();
-    }
-
-    private boolean refuse(StateKind kind) {
-        onRefusal.accept(kind);
-        long count = counts.get(kind).refusals.incrementAndGet();
-        // A flood gets a line each time that it has doubled.
-        if (Long.bitCount(count) == 1) {
-            LOG.error("{} (refusal {} of this kind)", refusal(kind), count);
-        }
-        return false;
     }
 
     /** The reason of a refusal and its remedy, for the client and the log. */
@@ -127,10 +194,7 @@ public final class StateBudget {
     }
 
     private String state() {
-        StateKind largest = KINDS[0];
-        for (StateKind kind : KINDS) {
-            largest = usedBytes(kind) > usedBytes(largest) ? kind : largest;
-        }
+        StateKind largest = largestKind();
         String causeAndAdvice = isTight(usedBytes())
                 ? ", with " + size(usedBytes(largest)) + " for " + largest.words() + ". " + largest.advice()
                 : ", and this request needs more than the rest. Ask for less";
@@ -158,7 +222,7 @@ public final class StateBudget {
         }
         if (isTight(now)) {
             if (!hasWarned.get() && hasWarned.compareAndSet(false, true)) {
-                LOG.warn("The node will soon refuse new groups, producers and topics. {}", state());
+                LOG.warn("The node will soon refuse new groups, producers and topics. {}{}", state(), holderSentence());
             }
         } else if (hasWarned.get() && now < limitBytes / 100 * CALM_PERCENT) {
             hasWarned.set(false);

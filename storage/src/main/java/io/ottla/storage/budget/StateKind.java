@@ -19,7 +19,7 @@ public enum StateKind {
     /** The manifests of remote segments. */
     MANIFESTS("manifests of remote segments", "Raise segment.bytes of tiered topics"),
     /** Topics with their partitions, configurations, ACLs, quotas, users and delegation tokens. */
-    METADATA("topics and other metadata", "Delete topics that are not in use");
+    METADATA("topics and other metadata", "Delete topics, ACLs or quotas that are not in use");
 
     private final String words;
     private final String advice;
@@ -34,12 +34,13 @@ public enum StateKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String words() {
+    /** The kind in a sentence, such as "transactional ids". */
+    public String words() {
         return words;
     }
 
     /** How an operator gets less state of this kind. */
-    String advice() {
+    public String advice() {
         return advice;
     }
 }

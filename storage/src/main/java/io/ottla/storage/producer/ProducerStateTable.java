@@ -1,9 +1,7 @@
 package io.ottla.storage.producer;
 
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateBudget;
-import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Collection;
 import java.util.List;
@@ -30,12 +28,10 @@ public final class ProducerStateTable {
     private final TransactionTable transactions = new TransactionTable();
     private final VerificationTable verifications = new VerificationTable();
     private final UndoLog undoLog = new UndoLog();
+    private final ProducerRoom room = new ProducerRoom();
     private ProducerSettings settings;
     private long endOffset;
     private CopiedPast copied = CopiedPast.NONE;
-
-    /** Null unless the partition is online. */
-    private Account account;
 
     public ProducerStateTable(TopicPartition partition, ProducerSettings settings) {
         this.partition = partition;
@@ -55,16 +51,16 @@ public final class ProducerStateTable {
 
     /** Counts the producers against a budget from now on, and refuses new ones for which it has no room. */
     public void countIn(StateBudget budget) {
-        account = budget.open(StateKind.PRODUCERS);
-        account.setStored(heapBytes());
+        room.open(budget, heapBytes());
     }
 
     /** Gives back all that {@link #countIn} has counted. */
     public void endCounting() {
-        if (account != null) {
-            account.set(0);
-            account = null;
-        }
+        room.close();
+    }
+
+    public ProducerRoom room() {
+        return room;
     }
 
     /** What the table takes of a budget. */
@@ -72,25 +68,13 @@ public final class ProducerStateTable {
         return producers.heapBytes() + (long) PRODUCER_BYTES * verifications.size();
     }
 
-    private boolean isCrowded() {
-        return account != null && account.isKindLarge();
-    }
-
     private void count() {
-        if (account != null) {
-            account.set(heapBytes());
-        }
+        room.count(heapBytes());
     }
 
-    /**
-     * True for a new producer for which the budget has no room. The table is the thing that grows, so a flood of
-     * producers on one partition leaves the reserve to the other partitions.
-     */
+    /** True for a new producer for which the budget has no room. */
     private boolean isOverBudget(ProducerState known, long producerId) {
-        return known == null
-                && account != null
-                && verifications.find(producerId) == null
-                && !account.admitsGrowth(heapBytes(), PRODUCER_BYTES);
+        return known == null && verifications.find(producerId) == null && !room.admits(heapBytes(), PRODUCER_BYTES);
     }
 
     // Appends.
@@ -131,7 +115,7 @@ public final class ProducerStateTable {
             rejected = AppendRules.outsideTransaction(known, records, partition);
         }
         if (rejected == null && origin == AppendOrigin.CLIENT && isOverBudget(known, records.producerId())) {
-            rejected = new AppendVerdict.Rejected(ErrorCode.POLICY_VIOLATION, account.refusal());
+            rejected = new AppendVerdict.Rejected(ErrorCode.POLICY_VIOLATION, room.refusal());
         }
         return rejected == null ? AppendVerdict.Accepted.INSTANCE : rejected;
     }
@@ -178,8 +162,7 @@ public final class ProducerStateTable {
         Optional<CompletedTransaction> completed = update(append);
         undoLog.add(new UndoLog.Entry(endOffset, append.producerId(), before));
         if (known == null
-                && account != null
-                && !account.fits(PRODUCER_BYTES)
+                && !room.fits(PRODUCER_BYTES)
                 && ProducerExpiry.isDispensable(producers.get(append.producerId()), settings)) {
             // A marker cannot be refused, so its producer is forgotten.
             producers.remove(append.producerId());
@@ -202,7 +185,7 @@ public final class ProducerStateTable {
     }
 
     private Optional<CompletedTransaction> update(ProducerAppend append) {
-        producers.packIfDue(isCrowded());
+        producers.packIfDue(room.isCrowded());
         ProducerState state = producers.edit(append.producerId());
         if (append instanceof ProducerAppend.Records records) {
             if (records.transactional()) {
@@ -260,7 +243,7 @@ public final class ProducerStateTable {
             return new Verification.NotNeeded();
         }
         if (isOverBudget(known, request.producerId())) {
-            return new Verification.Refused(ErrorCode.POLICY_VIOLATION, account.refusal());
+            return new Verification.Refused(ErrorCode.POLICY_VIOLATION, room.refusal());
         }
         long ticket = verifications.begin(request, nowMs);
         count();
@@ -371,7 +354,7 @@ public final class ProducerStateTable {
 
     /** Keeps the table small while another log is copied. Call this after each batch, with its timestamp. */
     public void thinOutCopy(long batchMs, long nowMs) {
-        expiry.thinOutCopy(settings, endOffset, batchMs, nowMs, isCrowded());
+        expiry.thinOutCopy(settings, endOffset, batchMs, nowMs, room.isCrowded());
         count();
     }
 

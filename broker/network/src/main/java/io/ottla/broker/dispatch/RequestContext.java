@@ -24,9 +24,11 @@ public record RequestContext(
         String clientId,
         int requestBytes,
         long receivedAtMs,
-        Access access) {
+        Access access)
+        implements Sender.Source {
 
     /** The client that this request is charged to. */
+    @Override
     public Sender sender() {
         return principal.equals(Principal.ANONYMOUS)
                 ? Sender.withoutLogin(connection.remote().getAddress().getHostAddress(), clientId)

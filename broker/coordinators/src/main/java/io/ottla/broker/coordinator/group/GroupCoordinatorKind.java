@@ -20,6 +20,7 @@ import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
@@ -74,6 +75,18 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
     @Override
     public StateKind stateKind() {
         return StateKind.GROUPS;
+    }
+
+    @Override
+    public Optional<Sender.Source> senderOf(GroupCommand command) {
+        return switch (command) {
+            case GroupCommand.Request<?> request -> Optional.of(request.caller());
+            case GroupCommand.TransactionalCommit commit -> Optional.of(commit.caller());
+            case GroupCommand.Audited audited -> senderOf(audited.request());
+            case GroupCommand.OfPart own -> own.sentBy();
+            case GroupCommand.ClusterChanged change -> Optional.empty();
+            case GroupCommand.DropOffsets drop -> Optional.empty();
+        };
     }
 
     @Override

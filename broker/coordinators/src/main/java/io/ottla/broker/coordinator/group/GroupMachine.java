@@ -410,6 +410,21 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     }
 
     @Override
+    public Collection<String> keysOf(List<GroupEvent> events) {
+        return GroupWeights.groupIdsOf(events);
+    }
+
+    @Override
+    public long heapBytesOf(String groupId) {
+        return weights.bytesOf(groupId);
+    }
+
+    @Override
+    public Collection<String> pendingKeysOf(long producerId) {
+        return offsets.groupIdsPendingFor(producerId);
+    }
+
+    @Override
     public boolean admitsPending(List<GroupEvent> events, Account account) {
         return weights.admit(events, true, account);
     }

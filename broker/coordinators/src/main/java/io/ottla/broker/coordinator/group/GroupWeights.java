@@ -11,8 +11,10 @@ import io.ottla.wire.record.group.GroupMetadataKey;
 import io.ottla.wire.record.group.OffsetCommitKey;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -80,7 +82,21 @@ final class GroupWeights {
         return growth <= 0 || account.admits(bytesOf(trial.groupId), growth);
     }
 
-    private long bytesOf(String groupId) {
+    /** The groups whose heap these events may change. */
+    static Set<String> groupIdsOf(List<GroupEvent> events) {
+        Set<String> ids = new LinkedHashSet<>();
+        for (GroupEvent event : events) {
+            if (event instanceof GroupEvent.Stored written && written.stored().key() instanceof OffsetCommitKey key) {
+                ids.add(key.group());
+            } else {
+                ClassicGroups.groupIdOf(event)
+                        .ifPresentOrElse(ids::add, () -> weightsOf(event).forEach(each -> ids.add(each.groupId())));
+            }
+        }
+        return ids;
+    }
+
+    long bytesOf(String groupId) {
         long bytes = classic.bytesOf(groupId) + offsets.bytesOf(groupId);
         for (Map<String, Items> groups : byType.values()) {
             bytes += groups.containsKey(groupId) ? groups.get(groupId).bytes : 0;

@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.regex;
 
-import io.ottla.broker.text.LogText;
+import io.ottla.storage.budget.Sender;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ public final class RegexQueue {
     private final CompiledRegexes compiled = new CompiledRegexes();
 
     /** The clients that have searches, in the order of their next turns. */
-    private final LinkedHashMap<RegexSearch.Client, Share> shares = new LinkedHashMap<>();
+    private final LinkedHashMap<Sender, Share> shares = new LinkedHashMap<>();
 
     private final Map<String, RunningSearch> byGroup = new HashMap<>();
     private long load;
@@ -43,7 +43,7 @@ public final class RegexQueue {
     private boolean hasWarned;
 
     private static final class Share {
-        private final RegexSearch.Client client;
+        private final Sender client;
 
         /** In the order of their next turns. */
         private final Deque<RunningSearch> searches = new ArrayDeque<>();
@@ -53,7 +53,7 @@ public final class RegexQueue {
         /** The steps by which the client has overrun its turns, as with a very long name. It sits out that many. */
         private long debtSteps;
 
-        private Share(RegexSearch.Client client) {
+        private Share(Sender client) {
             this.client = client;
         }
     }
@@ -101,10 +101,9 @@ public final class RegexQueue {
         if (!hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "Too many regular expressions wait to be matched, so some clients have to ask again. The client {}"
-                            + " at {} has the largest share",
-                    LogText.quoted(largest.client.clientId()),
-                    largest.client.host());
+                    "Too many regular expressions wait to be matched, so some clients have to ask again. The largest"
+                            + " share is that of {}",
+                    largest.client);
         }
         drop(Collections.max(largest.searches, Comparator.comparingLong(search -> search.number)));
     }

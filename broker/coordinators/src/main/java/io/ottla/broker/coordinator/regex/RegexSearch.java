@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.regex;
 
+import io.ottla.storage.budget.Sender;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +14,12 @@ import java.util.SortedSet;
  * @param groupId the group whose topics are searched; empty for the search of a single request
  * @param names must never change. Without names, the search only checks the expressions
  */
-public record RegexSearch(Client client, Optional<String> groupId, List<String> regexes, Collection<String> names) {
+public record RegexSearch(Sender client, Optional<String> groupId, List<String> regexes, Collection<String> names) {
 
     /** The search of a single request. */
-    public static RegexSearch of(Client client, String regex, Collection<String> names) {
+    public static RegexSearch of(Sender client, String regex, Collection<String> names) {
         return new RegexSearch(client, Optional.empty(), List.of(regex), names);
     }
-
-    public record Client(String host, String clientId) {}
 
     /**
      * The result for one expression.

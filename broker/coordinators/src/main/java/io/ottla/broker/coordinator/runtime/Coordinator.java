@@ -6,7 +6,6 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
-import io.ottla.storage.budget.Account;
 import io.ottla.storage.producer.Verification;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
@@ -14,6 +13,7 @@ import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     private final Environment<C, E, R> environment;
     private final Appends appends;
     private final KeyedTimers timers;
-    private final Account account;
+    private final MachineHeap heap;
     /** For each waiter key of an {@link Outcome.Park}, the request that waits until a later command answers it. */
     private final Map<String, CoordinatorReply<R>> parked = new LinkedHashMap<>();
 
@@ -83,7 +83,8 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                 turn,
                 error -> environment.onBroken().broken(this, AppendErrors.ofEndedCoordinator(error)));
         this.timers = new KeyedTimers(turn.timers(), turn::pausedMs, this::due);
-        this.account = environment.table().environment().budget().open(kind.stateKind());
+        this.heap = new MachineHeap(
+                machine, environment.table().environment().budget().open(kind.stateKind()));
     }
 
     Partition partition() {
@@ -121,11 +122,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                     replay(transactional -> transactional.endTransaction(end.producerId(), end.committed()));
             }
         }
-        if (partition.leadership().standsIn()) {
-            account.setInherited(machine.heapBytes());
-        } else {
-            account.setStored(machine.heapBytes());
-        }
+        heap.countLoaded(partition.leadership().standsIn());
     }
 
     /**
@@ -199,7 +196,9 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     void submit(C command, CoordinatorReply<R> reply) {
         switch (stage) {
             case LOADING -> reply.reject(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
-            case ACTIVE -> attempt(() -> machine.decide(command, turn.nowMs()), reply);
+            case ACTIVE ->
+                heap.charging(
+                        kind.senderOf(command), () -> attempt(() -> machine.decide(command, turn.nowMs()), reply));
             case FAILED, DROPPED -> reply.reject(ErrorCode.NOT_COORDINATOR);
         }
     }
@@ -242,7 +241,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     private void attempt(Supplier<CoordinatorDecision<E, R>> deciding, CoordinatorReply<R> reply) {
         attempt(
                 deciding,
-                events -> machine.admits(events, account),
+                events -> machine.admits(events, heap.account()),
                 reply,
                 (decision, records) -> carryOut(decision, records, reply));
     }
@@ -269,7 +268,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
             return;
         }
         if (!hasRoom) {
-            reply.rejectOverBudget(account.refusal());
+            reply.rejectOverBudget(heap.account().refusal());
             return;
         }
         ErrorCode refusal = appends.refusal(records, decision.isDivisible());
@@ -320,10 +319,14 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         }
     }
 
-    private <T> boolean applied(List<T> events, Consumer<T> applying) {
+    private boolean applied(List<E> events, Consumer<E> applying) {
+        return applied(() -> events.forEach(applying), () -> machine.keysOf(events));
+    }
+
+    private boolean applied(Runnable change, Supplier<Collection<String>> changedKeys) {
         try {
-            events.forEach(applying);
-            account.set(machine.heapBytes());
+            change.run();
+            heap.count(changedKeys);
             return true;
         } catch (RuntimeException e) {
             LOG.error("The coordinator of {} failed to apply its own decision and loads its log again", partition, e);
@@ -387,12 +390,16 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
      * producer is fenced. So the events are written first, and applied only if the log accepts them.
      */
     void submit(C command, TransactionalWrite write, CoordinatorReply<R> reply) {
-        if (stage != CoordinatorStage.ACTIVE) {
+        if (stage == CoordinatorStage.ACTIVE) {
+            heap.charging(kind.senderOf(command), () -> attemptPending(command, write, reply));
+        } else {
             submit(command, reply);
-            return;
         }
+    }
+
+    private void attemptPending(C command, TransactionalWrite write, CoordinatorReply<R> reply) {
         TransactionalMachine<C, E, R> pending = transactional();
-        Predicate<List<E>> isAdmitted = events -> pending.admitsPending(events, account);
+        Predicate<List<E>> isAdmitted = events -> pending.admitsPending(events, heap.account());
         attempt(() -> machine.decide(command, turn.nowMs()), isAdmitted, reply, (decision, records) -> {
             ErrorCode refusal = records.isEmpty() ? ErrorCode.NONE : place(records, write);
             if (refusal != ErrorCode.NONE) {
@@ -435,7 +442,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                         to.appendMarker(end.batch(nowMs), end.transactionVersion(), nowMs, reply));
                 if (refusal != ErrorCode.NONE) {
                     told.accept(refusal);
-                } else if (applied(List.of(end), this::apply)) {
+                } else if (applied(end)) {
                     appends.hold(Held.success(told));
                 } else {
                     told.accept(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -444,8 +451,13 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         }
     }
 
-    private void apply(TransactionEnd end) {
-        transactional().endTransaction(end.producerId(), end.marker().commit());
+    private boolean applied(TransactionEnd end) {
+        List<String> keys = new ArrayList<>();
+        Runnable ending = () -> {
+            keys.addAll(transactional().pendingKeysOf(end.producerId()));
+            transactional().endTransaction(end.producerId(), end.marker().commit());
+        };
+        return applied(ending, () -> keys);
     }
 
     private TransactionalMachine<C, E, R> transactional() {
@@ -460,7 +472,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     /** Ends the coordinator: cancels its timers, and answers all waiting requests with {@code told}. */
     void drop(ErrorCode told) {
         enter(CoordinatorStage.DROPPED);
-        account.set(0);
+        heap.release();
         timers.cancelAll();
         appends.end(told);
         List<CoordinatorReply<R>> waiting = List.copyOf(parked.values());

@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.runtime;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
@@ -28,6 +29,11 @@ public interface CoordinatorKind<C, E extends CoordinatorEvent, R> {
 
     /** The kind under which the machines' state counts against the node's budget. */
     StateKind stateKind();
+
+    /** The client that is charged for the state that a command adds; empty for the broker's own commands. */
+    default Optional<Sender.Source> senderOf(C command) {
+        return Optional.empty();
+    }
 
     /** The compression of the batches that the coordinator writes. */
     Compression compression();

@@ -55,6 +55,16 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
      */
     boolean admits(List<E> events, Account account);
 
+    /** The keys, such as group ids, whose heap these events may change. */
+    default Collection<String> keysOf(List<E> events) {
+        return List.of();
+    }
+
+    /** The part of {@link #heapBytes} that one key takes. */
+    default long heapBytesOf(String key) {
+        return 0;
+    }
+
     /** The current counts for metrics. The caller adds a prefix to their names. Called every 30 seconds. */
     default Map<MetricName, Long> census() {
         return Map.of();

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.storage.budget.Account;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -17,6 +18,11 @@ public interface TransactionalMachine<C, E extends CoordinatorEvent, R> extends 
 
     /** Does the same as {@link #admits}, for the events of a transaction. */
     boolean admitsPending(List<E> events, Account account);
+
+    /** Does the same as {@link #keysOf}, for the pending events of a producer. */
+    default Collection<String> pendingKeysOf(long producerId) {
+        return List.of();
+    }
 
     /** Ends a producer's transaction, which may have no pending events here. */
     void endTransaction(long producerId, boolean committed);

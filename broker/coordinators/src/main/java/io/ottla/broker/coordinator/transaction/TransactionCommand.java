@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.transaction;
 
 import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,13 +32,27 @@ public sealed interface TransactionCommand {
      * InitProducerId.
      *
      * @param expected the producer's old id and epoch, when it continues after an error (KIP-360)
+     * @param client is charged for a new transactional id
      */
     record InitialiseProducer(
-            String transactionalId, int timeoutMs, Optional<ProducerIdAndEpoch> expected, OptionalLong freshProducerId)
+            String transactionalId,
+            int timeoutMs,
+            Optional<ProducerIdAndEpoch> expected,
+            OptionalLong freshProducerId,
+            Optional<Sender.Source> client)
             implements NeedingProducerId {
+        /** A request that no client is charged for. */
+        public InitialiseProducer(
+                String transactionalId,
+                int timeoutMs,
+                Optional<ProducerIdAndEpoch> expected,
+                OptionalLong freshProducerId) {
+            this(transactionalId, timeoutMs, expected, freshProducerId, Optional.empty());
+        }
+
         @Override
         public NeedingProducerId with(long fresh) {
-            return new InitialiseProducer(transactionalId, timeoutMs, expected, OptionalLong.of(fresh));
+            return new InitialiseProducer(transactionalId, timeoutMs, expected, OptionalLong.of(fresh), client);
         }
     }
 

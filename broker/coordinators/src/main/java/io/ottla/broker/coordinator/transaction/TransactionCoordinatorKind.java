@@ -14,6 +14,7 @@ import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
@@ -57,12 +58,17 @@ final class TransactionCoordinatorKind
         return settings.topicPartitions();
     }
 
-    /** The topic is not compressed, as in Kafka. */
     @Override
     public StateKind stateKind() {
         return StateKind.TRANSACTIONS;
     }
 
+    @Override
+    public Optional<Sender.Source> senderOf(TransactionCommand command) {
+        return command instanceof TransactionCommand.InitialiseProducer request ? request.client() : Optional.empty();
+    }
+
+    /** The topic is not compressed, as in Kafka. */
     @Override
     public Compression compression() {
         return Compression.NONE;

@@ -14,8 +14,11 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.storage.budget.Account;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The state machine of a transaction coordinator, for one partition of {@code __transaction_state}. Passes each
@@ -145,6 +148,24 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
             }
         }
         return true;
+    }
+
+    @Override
+    public Collection<String> keysOf(List<TransactionEvent> events) {
+        Set<String> ids = new LinkedHashSet<>();
+        for (TransactionEvent event : events) {
+            if (event instanceof TransactionEvent.Changed changed) {
+                ids.add(changed.now().transactionalId());
+            } else if (event instanceof TransactionEvent.Expired expired) {
+                ids.add(expired.transactionalId());
+            }
+        }
+        return ids;
+    }
+
+    @Override
+    public long heapBytesOf(String transactionalId) {
+        return book.bytesOf(transactionalId);
     }
 
     @Override

@@ -202,14 +202,24 @@ final class MachineRun {
         }
     }
 
+    private long bytesOfChangedGroups(CoordinatorDecision<GroupEvent, ApiMessage> decision) {
+        return machine.keysOf(decision.events()).stream()
+                .mapToLong(machine::heapBytesOf)
+                .sum();
+    }
+
     private void carryOut(CoordinatorDecision<GroupEvent, ApiMessage> decision, Consumer<Object> answer) {
         long bytesBefore = machine.heapBytes();
         boolean needsNoRoom = machine.admits(decision.events(), noRoom);
+        long ofOthers = bytesBefore - bytesOfChangedGroups(decision);
         for (GroupEvent event : decision.events()) {
             machine.apply(event);
             event.record().ifPresent(log::add);
         }
         checkBudget(bytesBefore, needsNoRoom);
+        assertThat(machine.heapBytes() - bytesOfChangedGroups(decision))
+                .as("the heap of the groups that no event names")
+                .isEqualTo(ofOthers);
         for (TimerCommand timer : decision.timers()) {
             switch (timer) {
                 case TimerCommand.Set set -> timers.put(set.key(), set.deadlineMs());

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.regex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.Sender;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,7 +23,7 @@ class RegexQueueTest {
 
     private SearchOutcome submit(String client, String groupId, Collection<String> names, String... regexes) {
         SearchOutcome outcome = new SearchOutcome();
-        var sender = new RegexSearch.Client("host", client);
+        var sender = new Sender("host", client);
         thread.queue.submit(new RegexSearch(sender, Optional.of(groupId), List.of(regexes), names), outcome);
         return outcome;
     }
@@ -136,7 +137,7 @@ class RegexQueueTest {
     @Test
     void aListenerThatThrowsStopsNoOtherSearch() {
         SearchOutcome broken = new SearchOutcome();
-        thread.queue.submit(RegexSearch.of(new RegexSearch.Client("host", "a"), "a", FEW), new RegexSearch.Listener() {
+        thread.queue.submit(RegexSearch.of(new Sender("host", "a"), "a", FEW), new RegexSearch.Listener() {
             @Override
             public void found(Map<String, RegexSearch.Found> byRegex) {
                 throw new IllegalStateException("thrown by the test");
@@ -158,7 +159,7 @@ class RegexQueueTest {
             throw new RejectedExecutionException();
         });
         SearchOutcome outcome = new SearchOutcome();
-        stopped.submit(RegexSearch.of(new RegexSearch.Client("host", "a"), "a", FEW), outcome);
+        stopped.submit(RegexSearch.of(new Sender("host", "a"), "a", FEW), outcome);
 
         assertThat(outcome.isFound()).isFalse();
     }

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.regex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.Sender;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ class RegexValidityTest {
     private static Optional<String> check(String regex) {
         RegexThread thread = new RegexThread();
         SearchOutcome outcome = new SearchOutcome();
-        thread.queue.submit(RegexSearch.of(new RegexSearch.Client("host", "client"), regex, List.of()), outcome);
+        thread.queue.submit(RegexSearch.of(new Sender("host", "client"), regex, List.of()), outcome);
         thread.finish();
         RegexSearch.Found found = outcome.found.get(regex);
         assertThat(found.isValid()).isEqualTo(found.failure().isEmpty());

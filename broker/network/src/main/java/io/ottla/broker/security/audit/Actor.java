@@ -2,8 +2,11 @@ package io.ottla.broker.security.audit;
 
 import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.configdef.ConfigDescriptions;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.budget.Sender;
+import java.util.Optional;
 
 /**
  * The author of a change. Immutable.
@@ -23,6 +26,17 @@ public record Actor(String user, String address, String clientId) {
                         context.principal().toString(),
                         context.connection().remote().getAddress().getHostAddress(),
                         context.clientId());
+    }
+
+    /** The client that is charged for the change; empty for this node. */
+    public Optional<Sender.Source> client() {
+        return user == null ? Optional.empty() : Optional.of(this::sender);
+    }
+
+    private Sender sender() {
+        return user.equals(Principal.ANONYMOUS.toString())
+                ? Sender.withoutLogin(address, clientId)
+                : Sender.ofUser(user);
     }
 
     /** Begins the line for a kind of change, such as {@code topic-created}. */

@@ -7,8 +7,10 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
+import java.util.Optional;
 
 /** Submits the commands of one actor, and logs what each has changed before its reply goes out. For any thread. */
 public record AuditedController(ActiveController controller, Actor actor) implements ActiveController {
@@ -43,6 +45,11 @@ public record AuditedController(ActiveController controller, Actor actor) implem
                     ? MetadataLines.of(actor, input.image(), accepted.records())
                     : List.of();
             return decision;
+        }
+
+        @Override
+        public Optional<Sender.Source> sentBy() {
+            return command.sentBy().or(actor::client);
         }
 
         @Override

@@ -49,7 +49,7 @@ public final class AutoCreation {
             done.accept(Map.of());
             return;
         }
-        creator.create(new CreateTopics(topics, false), new CommandReply<>() {
+        creator.create(new CreateTopics(topics, false, actor.client()), new CommandReply<>() {
             @Override
             public void done(List<CreateTopics.Outcome> outcomes) {
                 new FirstUseLines(actor).write(topics, outcomes);

@@ -82,7 +82,7 @@ public final class ConsumerGroupHeartbeatHandler
             GroupRequests.Answering<ConsumerGroupHeartbeatResponse> answering) {
         String regex = request.subscribedTopicRegex();
         GroupCommand.Caller caller = GroupRequests.caller(context);
-        regexes.submit(RegexSearch.of(caller.client(), regex, List.of()), new RegexSearch.Listener() {
+        regexes.submit(RegexSearch.of(caller.sender(), regex, List.of()), new RegexSearch.Listener() {
             @Override
             public void found(Map<String, RegexSearch.Found> byRegex) {
                 RegexSearch.Found found = byRegex.get(regex);

@@ -224,7 +224,8 @@ public final class GroupRequests {
                         ? GroupCommand.Caller.ALL_TOPICS
                         : rights(
                                 context.access(),
-                                topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic)));
+                                topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic)),
+                context.sender());
     }
 
     /** Hands a check of {@code access} to a coordinator. */

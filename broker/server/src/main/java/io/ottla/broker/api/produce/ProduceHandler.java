@@ -187,6 +187,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                         countClient(shard.table(), batch, context);
                         shard.append(
                                 batch,
+                                context,
                                 request.acks(),
                                 turn,
                                 new BatchReply(part, item, batch, shard.order(), turn, wait));

@@ -7,6 +7,8 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.budget.Sender;
+import io.ottla.storage.producer.ProducerRoom;
 import io.ottla.wire.batch.Admission;
 import java.nio.ByteBuffer;
 
@@ -16,42 +18,59 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
      * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
      * short time.
      */
-    void append(IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+    void append(IncomingBatch batch, Sender.Source client, short acks, ShardTurn turn, AppendReply.Receiver to) {
         Partition partition = table.online(batch.partition());
         if (partition == null) {
-            appendWhenOpen(batch, acks, turn, to);
+            appendWhenOpen(batch, client, acks, turn, to);
         } else if (partition.mayLeadSoon(turn.steadyMs())) {
             table.early()
                     .park(
                             batch.partition(),
                             partition.leadership().epoch(),
-                            () -> appendWhenOpen(batch, acks, turn, to),
+                            () -> appendWhenOpen(batch, client, acks, turn, to),
                             turn);
         } else {
-            appendNow(partition, batch, acks, turn, to);
+            appendNow(partition, batch, client, acks, turn, to);
         }
     }
 
-    private void appendWhenOpen(IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+    private void appendWhenOpen(
+            IncomingBatch batch, Sender.Source client, short acks, ShardTurn turn, AppendReply.Receiver to) {
         table.find(
                 batch.partition(),
                 PartitionReceiver.of(
                         found -> {
                             if (!to.isAnswered()) {
-                                appendNow(found, batch, acks, turn, to);
+                                appendNow(found, batch, client, acks, turn, to);
                             }
                         },
                         error -> to.accept(AppendReply.refused(error))));
     }
 
     private void appendNow(
-            Partition partition, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+            Partition partition,
+            IncomingBatch batch,
+            Sender.Source client,
+            short acks,
+            ShardTurn turn,
+            AppendReply.Receiver to) {
         Admission admission = order.admit(partition, batch, turn);
         if (admission instanceof Admission.Refused refused) {
             table.refuse(batch.partition(), refused, batch.sentBytes(), to);
             return;
         }
         ByteBuffer bytes = ((Admission.Admitted) admission).batch().bytes();
+        ProducerRoom room = partition.log().producers().room();
+        room.chargeTo(client);
+        try {
+            appendAdmitted(batch, bytes, acks, turn, to);
+        } finally {
+            room.endCharging();
+        }
+    }
+
+    private void appendAdmitted(
+            IncomingBatch batch, ByteBuffer bytes, short acks, ShardTurn turn, AppendReply.Receiver to) {
         TransactionalBatch transaction = batch.transaction();
         if (transaction == null) {
             table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);

@@ -73,7 +73,8 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                     namesId
                             ? Optional.of(new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()))
                             : Optional.empty(),
-                    OptionalLong.empty());
+                    OptionalLong.empty(),
+                    Optional.of(context));
             transactions.ask(command, new Answering(context.apiVersion(), responder));
         }
     }

@@ -1,6 +1,5 @@
 package io.ottla.broker.api.transaction;
 
-import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.coordinator.orphan.OrphanField;
 import io.ottla.broker.coordinator.orphan.OrphanJudge;
 import io.ottla.broker.coordinator.orphan.Question;
@@ -113,23 +112,20 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         List<String> ids = listed.transactionStates().stream()
                 .map(ListTransactionsResponse.TransactionState::transactionalId)
                 .toList();
-        regexes.submit(
-                RegexSearch.of(GroupRequests.caller(context).client(), pattern, ids), new RegexSearch.Listener() {
-                    @Override
-                    public void found(Map<String, RegexSearch.Found> byRegex) {
-                        RegexSearch.Found found = byRegex.get(pattern);
-                        responder.send(
-                                found.isValid()
-                                        ? only(found.names(), listed)
-                                        : failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
-                    }
+        regexes.submit(RegexSearch.of(context.sender(), pattern, ids), new RegexSearch.Listener() {
+            @Override
+            public void found(Map<String, RegexSearch.Found> byRegex) {
+                RegexSearch.Found found = byRegex.get(pattern);
+                responder.send(
+                        found.isValid() ? only(found.names(), listed) : failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
+            }
 
-                    @Override
-                    public void dropped() {
-                        // Clients repeat the request after this error.
-                        responder.send(failed(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
-                    }
-                });
+            @Override
+            public void dropped() {
+                // Clients repeat the request after this error.
+                responder.send(failed(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
+            }
+        });
     }
 
     private static ListTransactionsResponse only(Set<String> ids, ListTransactionsResponse listed) {

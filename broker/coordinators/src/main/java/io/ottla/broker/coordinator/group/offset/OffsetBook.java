@@ -5,6 +5,7 @@ import io.ottla.wire.record.group.OffsetCommitKey;
 import io.ottla.wire.record.group.OffsetCommitValue;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -228,6 +229,14 @@ public final class OffsetBook {
                 put(name, placed);
             }
         });
+    }
+
+    /** The groups for which a producer has offsets in an open transaction. */
+    public List<String> groupIdsPendingFor(long producerId) {
+        return pendingByProducer.getOrDefault(producerId, Map.of()).keySet().stream()
+                .map(PartitionOfGroup::groupId)
+                .distinct()
+                .toList();
     }
 
     private long nextPlace() {

@@ -1,10 +1,10 @@
 package io.ottla.broker.coordinator.group.part;
 
-import io.ottla.broker.coordinator.regex.RegexSearch;
 import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import java.util.Optional;
@@ -48,6 +48,11 @@ public sealed interface GroupCommand {
     /** A command that only one {@link GroupPart} knows, such as the result of one of its effects. */
     non-sealed interface OfPart extends GroupCommand {
         GroupType type();
+
+        /** The client that is charged for the state that this command adds. */
+        default Optional<Sender.Source> sentBy() {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -55,12 +60,14 @@ public sealed interface GroupCommand {
      *
      * @param visibleTopics true for a topic that the client may describe. Each call checks the current ACLs
      */
-    record Caller(String clientId, String clientHost, short apiVersion, TopicRights visibleTopics) {
+    record Caller(String clientId, String clientHost, short apiVersion, TopicRights visibleTopics, Sender sender)
+            implements Sender.Source {
         /** The topics of a client that may see all. */
         public static final TopicRights ALL_TOPICS = topic -> true;
 
-        public RegexSearch.Client client() {
-            return new RegexSearch.Client(clientHost, clientId);
+        /** A client without a login. */
+        public Caller(String clientId, String clientHost, short apiVersion, TopicRights visibleTopics) {
+            this(clientId, clientHost, apiVersion, visibleTopics, Sender.withoutLogin(clientHost, clientId));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.group.streams.task.HeldTasks;
 import io.ottla.broker.coordinator.group.streams.task.Tasks;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
@@ -25,6 +26,11 @@ public sealed interface StreamsCommand extends GroupCommand.OfPart {
      */
     record Heartbeat(GroupCommand.Caller caller, StreamsGroupHeartbeatRequest request, TopicRights mayCreate)
             implements StreamsCommand {
+        @Override
+        public Optional<Sender.Source> sentBy() {
+            return Optional.of(caller);
+        }
+
         boolean joins() {
             return request.memberEpoch() == HeldTasks.JOINING;
         }

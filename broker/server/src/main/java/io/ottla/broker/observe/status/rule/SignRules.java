@@ -8,15 +8,19 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.MemoryUse;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The rule for one sign of a broker. */
 record SignRules(int brokerId, Sign sign) {
     private static final String CHECK_STORE = "Check the store's mount, address and permissions.";
+    private static final String OR_MORE_HEAP = ", or restart the broker with a larger OTTLA_HEAP, and a larger "
+            + StateBudget.KEY + " if you have set it.";
 
     static List<Finding> apply(ClusterState state) {
         return state.brokers().stream()
@@ -153,8 +157,23 @@ record SignRules(int brokerId, Sign sign) {
         Finding finding = sign.amount() < 100
                 ? of(Kind.MEMORY_SHORT, "The state of " + broker() + " takes " + sign.amount() + " % of its budget")
                 : of(Kind.MEMORY_SPENT, "There is no memory for new groups, producers or topics on " + broker());
-        return finding.because("Topics, groups and producers fill the heap. The broker's log names the largest kind.")
-                .remedy("Delete those that you do not need, or restart the broker with a larger OTTLA_HEAP.");
+        return MemoryUse.in(sign)
+                .map(use -> explained(finding, use))
+                .orElseGet(() -> finding.because(
+                                "Topics, groups and producers fill the heap. The broker's log names the largest kind.")
+                        .remedy("Delete those that you do not need" + OR_MORE_HEAP));
+    }
+
+    private static Finding explained(Finding finding, MemoryUse use) {
+        String largest = "The largest part is " + Words.size(use.bytes()) + " of "
+                + use.kind().words() + ".";
+        return use.holding()
+                .map(most -> finding.because(largest + " Since the broker's start, " + most.holder()
+                                + " has added the most: about " + Words.size(most.bytes()) + " of "
+                                + most.kind().words() + ".")
+                        .remedy("If that is a mistake, stop that client. "
+                                + most.kind().advice() + OR_MORE_HEAP))
+                .orElseGet(() -> finding.because(largest).remedy(use.kind().advice() + OR_MORE_HEAP));
     }
 
     private Finding slowReaders() {

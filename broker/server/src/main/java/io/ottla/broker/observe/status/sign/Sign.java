@@ -40,7 +40,7 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         RECORDS_CUT_OFF,
         /** Counts the partitions with files that a reversal has saved. */
         RECORDS_REVERSED,
-        /** The amount is the percentage of the budget for state that is used. */
+        /** The amount is the percentage of the budget for state that is used. The detail is a {@link MemoryUse}. */
         MEMORY,
         /** Counts connections. The detail is the number of those from the busiest address, a blank, and that address. */
         SLOW_READERS,

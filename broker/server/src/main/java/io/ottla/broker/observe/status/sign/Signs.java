@@ -66,7 +66,8 @@ public final class Signs {
     public static List<Sign> ofBudget(StateBudget budget) {
         long percent = Math.ceilDiv(budget.usedBytes() * 100, budget.limitBytes());
         return percent > StateBudget.WARNING_PERCENT
-                ? List.of(Sign.ofBroker(Sign.Type.MEMORY, percent, ""))
+                ? List.of(Sign.ofBroker(
+                        Sign.Type.MEMORY, percent, MemoryUse.of(budget).toDetail()))
                 : List.of();
     }
 

@@ -70,7 +70,8 @@ public final class ClassicGroups {
         });
     }
 
-    private static Optional<String> groupIdOf(GroupEvent event) {
+    /** The classic group that an event is about, if any. */
+    public static Optional<String> groupIdOf(GroupEvent event) {
         if (event instanceof GroupEvent.Stored stored && stored.stored().key() instanceof GroupMetadataKey key) {
             return Optional.of(key.group());
         }

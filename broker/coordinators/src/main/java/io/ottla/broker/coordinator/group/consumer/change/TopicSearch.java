@@ -29,7 +29,7 @@ public record TopicSearch(
 
     /** @param tell takes the result to the coordinator */
     public void carryOut(RegexQueue queue, Consumer<GroupCommand> tell) {
-        var search = new RegexSearch(caller.client(), Optional.of(groupId), regexes, topics.names());
+        var search = new RegexSearch(caller.sender(), Optional.of(groupId), regexes, topics.names());
         queue.submit(search, new RegexSearch.Listener() {
             @Override
             public void found(Map<String, RegexSearch.Found> byRegex) {
