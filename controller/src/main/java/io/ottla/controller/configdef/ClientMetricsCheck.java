@@ -4,8 +4,6 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** Checks the configuration of a client metrics subscription (KIP-714). */
 public final class ClientMetricsCheck {
@@ -60,11 +58,6 @@ public final class ClientMetricsCheck {
     }
 
     private static boolean isPattern(String text) {
-        try {
-            Pattern.compile(text);
-            return true;
-        } catch (PatternSyntaxException e) {
-            return false;
-        }
+        return ClientPattern.compile(text).isPresent();
     }
 }

@@ -94,7 +94,8 @@ final class Entrance {
             throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }
         try {
-            Optional<Api> api = users.find(session.map(Session::authorization).orElse(exchange.header("Authorization")));
+            Optional<Api> api =
+                    users.find(session.map(Session::authorization).orElse(exchange.header("Authorization")));
             if (api.isEmpty()) {
                 session.ifPresent(sessions::end);
             }
@@ -171,6 +172,7 @@ final class Entrance {
     }
 
     private static Refusal tooManyUsers() {
-        return Refusal.unavailable("too many others use the console, whose limit is " + USERS_MAX + " users: try again");
+        return Refusal.unavailable(
+                "too many others use the console, whose limit is " + USERS_MAX + " users: try again");
     }
 }

@@ -23,22 +23,28 @@ final class MeteredText implements CharSequence {
     /** Tells if the pattern matches the whole text. False if that takes too many steps to find out. */
     static boolean matches(Pattern pattern, String text) {
         try {
-            return pattern.matcher(new MeteredText(text)).matches();
+            return pattern.matcher(new MeteredText(text)).useTransparentBounds(true).matches();
         } catch (TooManyReads | StackOverflowError tooHard) {
             return false;
         }
     }
 
-    @Override
-    public char charAt(int index) {
+    private void count() {
         if (++reads > READS_MAX) {
             throw new TooManyReads();
         }
-        return text.charAt(index);
     }
 
     @Override
+    public char charAt(int index) {
+        count();
+        return text.charAt(index);
+    }
+
+    /** A {@link io.ottla.controller.configdef.ClientPattern} asks this at each choice. */
+    @Override
     public int length() {
+        count();
         return text.length();
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.observe.telemetry;
 
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.configdef.ClientMetricsCheck;
+import io.ottla.controller.configdef.ClientPattern;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
@@ -30,7 +31,7 @@ final class Subscriptions {
             Map<String, Pattern> match = new TreeMap<>();
             for (String entry : values.list("match")) {
                 String[] parts = entry.split("=", -1);
-                match.put(parts[0].trim(), Pattern.compile(parts[1].trim()));
+                match.put(parts[0].trim(), ClientPattern.compile(parts[1].trim()).orElseThrow());
             }
             return new Subscription(match, new Terms(values.list("metrics"), values.intValue("interval.ms")));
         }

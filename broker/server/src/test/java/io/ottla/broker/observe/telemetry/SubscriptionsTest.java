@@ -75,4 +75,13 @@ class SubscriptionsTest {
 
         assertThat(broker.client("a".repeat(30_000)).terms.requestedMetrics()).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(|)", "^?", "(a{0}|b{0})"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aMatchThatBacktracksWithoutReadingFails(String choice) {
+        broker.subscribe("all", "*", 100, "client_id=" + choice.repeat(60));
+
+        assertThat(broker.client("a").terms.requestedMetrics()).isEmpty();
+    }
 }

@@ -93,7 +93,8 @@ public final class Sessions {
         long nowMs = clockMs.getAsLong();
         return Optional.ofNullable(byToken.computeIfPresent(
                         token,
-                        (unused, kept) -> hasEnded(kept, nowMs) ? null : new Kept(kept.session(), kept.begunAtMs(), nowMs)))
+                        (unused, kept) ->
+                                hasEnded(kept, nowMs) ? null : new Kept(kept.session(), kept.begunAtMs(), nowMs)))
                 .map(Kept::session);
     }
 
