@@ -171,6 +171,7 @@ final class ApplyProgram extends ClientCommand {
             }
             leftovers.ofFormerLogins().forEach(login -> notes.add(login.toString()));
             plan.mismatches().forEach(mismatch -> notes.add(mismatch.text()));
+            plan = plan.withoutPasswords(new PasswordTrial(security(parsed), addresses(parsed))::isStored);
             Map<Change, Problem> refused = Steps.check(client, plan.changes());
             problems.addAll(refused.values());
             adviceOnReplicas(client, refused.keySet()).ifPresent(notes::add);

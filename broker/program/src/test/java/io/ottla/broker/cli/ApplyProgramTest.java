@@ -31,6 +31,8 @@ import io.ottla.controller.image.ClientQuotasImage.Part;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -98,6 +101,25 @@ class ApplyProgramTest {
                         "changes",
                         List.of(Map.of(
                                 "action", "set-password", "name", "shop", "text", "set the password of shop again")));
+    }
+
+    @Test
+    void aCommandThatLogsInSetsOnlyAChangedPassword(@TempDir Path folder) throws Exception {
+        String root = user("root", SCRAM, "authorization: {type: simple, acls: [{resource: {type: cluster}, operations: [All]}]}");
+        admin.applyWith(0, root + user("shop", SCRAM) + secret("hush"));
+        Path login = Files.writeString(
+                folder.resolve("root.properties"),
+                "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=" + MODULE
+                        + " username=root password=hush;\n");
+        DeclaringUser loggedIn = new DeclaringUser(broker.endpoints().getLast().port());
+        String config = "--command-config=" + login;
+
+        assertThat(loggedIn.applyWith(0, user("shop", SCRAM) + secret("hush"), config))
+                .contains("There is nothing to change.");
+        assertThat(loggedIn.applyWith(0, user("shop", SCRAM) + secret("other"), config))
+                .contains("set the password of shop again");
+        assertThat(loggedIn.applyWith(0, user("shop", SCRAM) + secret("other"), config))
+                .contains("There is nothing to change.");
     }
 
     @ParameterizedTest

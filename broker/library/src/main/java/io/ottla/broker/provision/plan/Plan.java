@@ -1,6 +1,12 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.broker.peer.client.ScramCredentials.Password;
+import io.ottla.controller.image.ScramMechanism;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +37,28 @@ public record Plan(
                 harms,
                 mismatches,
                 Stream.concat(notes.stream(), more.stream()).toList());
+    }
+
+    /** Leaves out the passwords that their users have already. Setting one again would end its user's connections. */
+    public Plan withoutPasswords(Predicate<Password> isStored) {
+        List<Change> left = changes.stream()
+                .flatMap(change -> change instanceof Change.SetPassword set && !set.isFirst()
+                        ? unstoredOf(set, isStored).stream()
+                        : Stream.of(change))
+                .toList();
+        return new Plan(left, errors, harms, mismatches, notes);
+    }
+
+    private static Optional<Change> unstoredOf(Change.SetPassword set, Predicate<Password> isStored) {
+        if (!isStored.test(set.password())) {
+            return Optional.of(set);
+        }
+        Set<ScramMechanism> others = EnumSet.copyOf(set.mechanisms());
+        others.remove(set.password().mechanism());
+        others.removeIf(other -> isStored.test(new Password(set.name(), other, set.password().text())));
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Change.SetPassword(set.place(), set.password(), others, false));
     }
 
     /** The topics, ACLs, keys and passwords that a plan of {@link #toAdd} finds missing. */
