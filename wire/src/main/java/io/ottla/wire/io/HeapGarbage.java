@@ -3,7 +3,7 @@ package io.ottla.wire.io;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps a small heap from filling up with garbage during a bulk copy or a compaction. Any thread may use this class.
+ * Keeps a small heap from filling up with garbage during a bulk copy, a compaction or a flood. Any thread may use this class.
  *
  * <p>The objects for the batches of a large response outlive a small young generation. The serial collector of Java 25
  * then grows the old generation to its limit before it collects it, and all of that is resident.
@@ -21,10 +21,14 @@ public final class HeapGarbage {
 
     /** Collects the heap if it has grown much. A heap of a fixed size never does. */
     public static void collectIfGrown() {
+        collectIfGrownBy(GROWTH_BYTES);
+    }
+
+    public static void collectIfGrownBy(long growthBytes) {
         Runtime jvm = Runtime.getRuntime();
         long settledBytes = SETTLED_BYTES.get();
         if (jvm.maxMemory() <= SMALL_HEAP_BYTES
-                && jvm.totalMemory() - settledBytes > GROWTH_BYTES
+                && jvm.totalMemory() - settledBytes > growthBytes
                 && SETTLED_BYTES.compareAndSet(settledBytes, Long.MAX_VALUE)) {
             System.gc();
             SETTLED_BYTES.set(jvm.totalMemory());

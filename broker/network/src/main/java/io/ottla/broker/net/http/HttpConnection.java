@@ -2,7 +2,6 @@ package io.ottla.broker.net.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
@@ -12,6 +11,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.ottla.broker.net.http.ResponseSender.Part;
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +89,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         reader = new RequestReader(added);
         sender = new ResponseSender(added, this::onProgress);
         deadlineCheck = occupancy.checks() + HttpLimits.PATIENCE_CHECKS;
-        occupancy.add(this);
+        occupancy.add(this, ofAddress());
     }
 
     @Override
@@ -178,13 +178,26 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         handlers.accept(exchange);
     }
 
+    private Sender ofAddress() {
+        return Sender.withoutLogin(transport.client().getHostAddress(), "");
+    }
+
+    /** Counts the connection as this sender's. */
+    void chargeTo(Sender client, CompletableFuture<Void> done) {
+        if (occupancy.chargeTo(this, client)) {
+            done.complete(null);
+        } else {
+            done.completeExceptionally(limits.noHandlerFor(client));
+        }
+    }
+
     /** Reads the body for the handler. */
     void gather(int bytesMax, CompletableFuture<byte[]> done) {
         if (phase != Phase.HANDLER) {
             done.completeExceptionally(closed());
             return;
         }
-        gathering = new Gathering(Unpooled.buffer(0), bytesMax, done);
+        gathering = new Gathering(context.alloc().directBuffer(0), bytesMax, done);
         awaitClient(Phase.BODY, HttpLimits.BODY_CHECKS);
         readBody();
     }
@@ -202,7 +215,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
                 throw limits.noMemory();
             }
             if (reader.isComplete()) {
-                endGathering().complete(ByteBufUtil.getBytes(bytes));
+                byte[] body = ByteBufUtil.getBytes(bytes);
+                endGathering().complete(body);
             } else if (bytes.readableBytes() / HttpLimits.OWN_BYTES > piecesBefore) {
                 // Single bytes are no progress.
                 occupancy.waitsFromNow(this);
@@ -216,6 +230,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
 
     private CompletableFuture<byte[]> endGathering() {
         CompletableFuture<byte[]> done = gathering.done();
+        gathering.bytes().release();
         gathering = null;
         awaitHandler();
         return done;
@@ -404,6 +419,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         bodyBytes = 0;
         responseBytes = 0;
         if (gathering != null) {
+            gathering.bytes().release();
             gathering.done().completeExceptionally(closed());
             gathering = null;
         }

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.ottla.broker.net.http.ResponseSender.Part;
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -89,6 +90,15 @@ public final class HttpExchange {
     /** Empty on a port without TLS. */
     public Optional<SSLSession> tlsSession() {
         return ends.tls();
+    }
+
+    /**
+     * Names the client for the port's shares, after its login. Until then, the port goes by its address.
+     *
+     * @throws HttpRefusal when this sender has its share of the requests that are handled. A response can follow
+     */
+    public void chargeTo(Sender sender) throws IOException {
+        this.<Void>await(done -> connection.chargeTo(sender, done));
     }
 
     /** The size of the body by its header; 0 for a body in chunks. */

@@ -1,6 +1,7 @@
 package io.ottla.broker.net.http;
 
 import io.ottla.broker.net.FileLimit;
+import io.ottla.storage.budget.Sender;
 
 /**
  * The limits of one HTTP port. Time is counted in checks, so a pause of the port's loop, however long, counts as one.
@@ -61,6 +62,16 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
         return connectionsMax - Math.ceilDiv(connectionsMax, hasBody ? 5 : 10);
     }
 
+    /** One sender leaves some of the handled requests to others, also of those with a body. */
+    int handledOfSenderMax() {
+        return connectionsMax - Math.ceilDiv(connectionsMax, 4);
+    }
+
+    /** With more connections than this that wait for it, a sender loses one before the others do. */
+    int waitingOfSender() {
+        return connectionsMax / 10;
+    }
+
     /** The part of the memory for requests whose heads are unfinished. */
     long headsBytes() {
         return memoryBytes / 16;
@@ -84,6 +95,12 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
                 HttpRefusal.UNAVAILABLE,
                 "this port handles at most " + handledMax(false) + " requests at once, and " + handledMax(true)
                         + " with a body: try again");
+    }
+
+    HttpRefusal noHandlerFor(Sender sender) {
+        return new HttpRefusal(
+                HttpRefusal.UNAVAILABLE,
+                "this port handles at most " + handledOfSenderMax() + " requests of " + sender + " at once: try again");
     }
 
     HttpRefusal noMemory() {

@@ -13,8 +13,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ottla.broker.net.tls.HandshakeTurns;
 import io.ottla.broker.net.tls.TlsSockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * the threads that start and stop the node.
  *
  * <p>Each port has an I/O loop of its own, which also computes its handshakes. So its clients delay neither Kafka's
- * listeners nor the other ports, and it accepts connections no faster than it can serve them.
+ * listeners nor the other ports.
  */
 public final class HttpPort implements AutoCloseable {
     private static final int BACKLOG = 1_000;
@@ -51,6 +51,7 @@ public final class HttpPort implements AutoCloseable {
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("ottla-http"), NioIoHandler.newFactory());
+    private final HandshakeTurns handshakes = new HandshakeTurns(this::runInNextTurn);
     private final Optional<TlsSockets> tls;
     private final ExecutorService threads;
     private final Occupancy occupancy;
@@ -86,13 +87,7 @@ public final class HttpPort implements AutoCloseable {
      * @param tls empty for plain HTTP
      */
     public static HttpPort bind(InetSocketAddress address, Optional<TlsSockets> tls) throws IOException {
-        return bind(address, tls, Executors.newVirtualThreadPerTaskExecutor());
-    }
-
-    /** Binds a port, and takes over the threads for its requests. */
-    public static HttpPort bind(InetSocketAddress address, Optional<TlsSockets> tls, ExecutorService threads)
-            throws IOException {
-        return new HttpPort(address, tls, threads, HttpLimits.ofThisProcess());
+        return new HttpPort(address, tls, Executors.newVirtualThreadPerTaskExecutor(), HttpLimits.ofThisProcess());
     }
 
     private ServerBootstrap bootstrap() {
@@ -120,17 +115,21 @@ public final class HttpPort implements AutoCloseable {
     }
 
     private void setUp(SocketChannel channel) {
-        Optional<SslHandler> encryption = Optional.empty();
         if (tls.isPresent()) {
-            encryption = Optional.of(tls.get().encryptAccepted(channel.pipeline()));
+            tls.get().encryptAccepted(channel.pipeline(), handshakes);
         }
         channel.pipeline()
                 .addLast(
                         new HttpResponseEncoder(),
                         new HttpConnection(
                                 occupancy,
-                                new Transport(channel, encryption),
+                                new Transport(channel, tls.isPresent()),
                                 exchange -> threads.execute(() -> exchange.handleBy(handler))));
+    }
+
+    /** A task that another one adds by {@code execute} would run in the same turn. */
+    private void runInNextTurn(Runnable task) {
+        var unused = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
     }
 
     /** The bound address, with the real port. */

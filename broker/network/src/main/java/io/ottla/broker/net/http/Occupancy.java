@@ -1,5 +1,7 @@
 package io.ottla.broker.net.http;
 
+import io.ottla.storage.budget.Sender;
+import io.ottla.wire.io.HeapGarbage;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,16 +13,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connections of one port, and the memory that they hold. At a limit, it evicts the connection that has waited
- * longest for its client. Refusing the newcomer would let stalled clients lock all others out. Owned by the port's loop.
+ * longest for its client. Refusing the newcomer would let stalled clients lock all others out. A sender
+ * that holds a large part gives way first. Owned by the port's loop.
  */
 final class Occupancy {
     private static final Logger LOG = LoggerFactory.getLogger(Occupancy.class);
     private static final int CHECKS_BETWEEN_WARNINGS = 60;
+    private static final long GARBAGE_BYTES = 24 << 20;
 
     private final HttpLimits limits;
 
-    /** All connections, each with its bytes of the port's memory. */
-    private final Map<Occupant, Long> held = new HashMap<>();
+    private final Map<Occupant, Seat> seats = new HashMap<>();
+
+    /** The senders that have connections. */
+    private final Map<Sender, Share> shares = new HashMap<>();
 
     /** The connections that wait for their clients, each with the check of its last progress. The earliest is first. */
     private final SequencedMap<Occupant, Long> waiting = new LinkedHashMap<>();
@@ -41,6 +47,21 @@ final class Occupancy {
         void evict(HttpRefusal why);
     }
 
+    /** The sums of one sender's connections. */
+    private static final class Share {
+        private final Sender sender;
+        private int connections;
+        private int waiting;
+        private long bytes;
+
+        Share(Sender sender) {
+            this.sender = sender;
+        }
+    }
+
+    /** @param bytes of the port's memory */
+    private record Seat(Share share, long bytes) {}
+
     Occupancy(HttpLimits limits) {
         this.limits = limits;
     }
@@ -59,34 +80,84 @@ final class Occupancy {
         List.copyOf(waiting.keySet()).forEach(Occupant::checkDeadline);
     }
 
-    void add(Occupant newcomer) {
-        held.put(newcomer, 0L);
+    void add(Occupant newcomer, Sender sender) {
+        seat(newcomer, sender, 0);
         waitsFromNow(newcomer);
-        if (held.size() > limits.connectionsMax()) {
-            evict(waiting.firstEntry().getKey(), limits.noConnection());
+        if (seats.size() > limits.connectionsMax()) {
+            evict(firstToGiveWay(), limits.noConnection());
         }
     }
 
+    private void seat(Occupant connection, Sender sender, long bytes) {
+        Share share = shares.computeIfAbsent(sender, Share::new);
+        share.connections++;
+        share.bytes += bytes;
+        heldBytes += bytes;
+        seats.put(connection, new Seat(share, bytes));
+    }
+
+    /** Small differences do not count. Otherwise a flood from many addresses would evict each client with two connections. */
+    private Occupant firstToGiveWay() {
+        Occupant first = waiting.firstEntry().getKey();
+        int most = limits.waitingOfSender();
+        for (Occupant other : waiting.keySet()) {
+            int ofSender = seats.get(other).share().waiting;
+            if (ofSender > most) {
+                first = other;
+                most = ofSender;
+            }
+            if (most > waiting.size() / 2) {
+                break;
+            }
+        }
+        return first;
+    }
+
     void remove(Occupant closed) {
-        Long bytes = held.remove(closed);
-        heldBytes -= bytes == null ? 0 : bytes;
-        waiting.remove(closed);
+        isHandled(closed);
+        Seat seat = seats.remove(closed);
+        if (seat != null) {
+            heldBytes -= seat.bytes();
+            seat.share().bytes -= seat.bytes();
+            if (--seat.share().connections == 0) {
+                shares.remove(seat.share().sender);
+            }
+        }
+    }
+
+    /**
+     * Gives a connection that waits for its handler to another sender. It stays that sender's until the next call.
+     *
+     * @return false if the sender has more than its share of the handled requests
+     */
+    boolean chargeTo(Occupant connection, Sender sender) {
+        Seat seat = seats.get(connection);
+        if (seat == null) {
+            return true;
+        }
+        remove(connection);
+        seat(connection, sender, seat.bytes());
+        Share share = shares.get(sender);
+        return share.connections - share.waiting <= limits.handledOfSenderMax();
     }
 
     /** Notes that a connection begins to wait for its client, or that the client has made progress. */
     void waitsFromNow(Occupant connection) {
-        if (held.containsKey(connection)) {
-            waiting.putLast(connection, checks);
+        Seat seat = seats.get(connection);
+        if (seat != null && waiting.putLast(connection, checks) == null) {
+            seat.share().waiting++;
         }
     }
 
     /** Notes that a connection waits for its handler. That is not the client's fault, so it is not evicted. */
     void isHandled(Occupant connection) {
-        waiting.remove(connection);
+        if (waiting.remove(connection) != null) {
+            seats.get(connection).share().waiting--;
+        }
     }
 
     boolean canHandleMore(boolean hasBody) {
-        return held.size() - waiting.size() < limits.handledMax(hasBody);
+        return seats.size() - waiting.size() < limits.handledMax(hasBody);
     }
 
     /**
@@ -96,34 +167,54 @@ final class Occupancy {
      * @return false if connections that make progress hold too much. The connection's count is then unchanged
      */
     boolean hold(Occupant connection, long bytes) {
-        Long before = held.get(connection);
-        if (before == null) {
+        Seat seat = seats.get(connection);
+        if (seat == null) {
             return false;
         }
+        long before = seat.bytes();
         long wanted = Math.min(bytes, limits.memoryBytes() / 2);
         if (wanted > before && !connection.isBeingServed()) {
             makeRoomAmongHeads(connection, wanted);
         }
         while (heldBytes - before + wanted > limits.memoryBytes()) {
-            Optional<Occupant> stalled = longestStalledHolderBesides(connection);
-            if (stalled.isEmpty()) {
+            Optional<Occupant> holder = longestStalledHolderBesides(connection)
+                    .or(() -> connection.isBeingServed() && !isBeyondShare(seat.share().bytes - before + wanted)
+                            ? holderBeyondShare()
+                            : Optional.empty());
+            if (holder.isEmpty()) {
                 return false;
             }
-            evict(stalled.get(), limits.noMemory());
+            evict(holder.get(), limits.noMemory());
         }
         heldBytes += wanted - before;
-        held.put(connection, wanted);
+        seat.share().bytes += wanted - before;
+        seats.put(connection, new Seat(seat.share(), wanted));
         return true;
+    }
+
+    private long bytesOf(Occupant connection) {
+        return seats.get(connection).bytes();
+    }
+
+    private boolean isBeyondShare(long bytesOfSender) {
+        return bytesOfSender > limits.memoryBytes() / 2;
+    }
+
+    /** Finds a connection of the sender that has most of the memory, even if it makes progress. */
+    private Optional<Occupant> holderBeyondShare() {
+        return waiting.keySet().stream()
+                .filter(other -> bytesOf(other) > 0 && isBeyondShare(seats.get(other).share().bytes))
+                .findFirst();
     }
 
     /** Keeps the latest unfinished heads that fit into their share. Anyone can send one, so they give way at once. */
     private void makeRoomAmongHeads(Occupant asking, long wanted) {
         List<Occupant> heads = waiting.reversed().keySet().stream()
-                .filter(other -> !other.isBeingServed() && !other.equals(asking) && held.get(other) > 0)
+                .filter(other -> !other.isBeingServed() && !other.equals(asking) && bytesOf(other) > 0)
                 .toList();
         long bytes = wanted;
         for (Occupant head : heads) {
-            bytes += held.get(head);
+            bytes += bytesOf(head);
             if (bytes > limits.headsBytes()) {
                 evict(head, limits.noMemoryForHeads());
             }
@@ -134,7 +225,7 @@ final class Occupancy {
         return waiting.entrySet().stream()
                 .takeWhile(since -> checks - since.getValue() >= HttpLimits.STALLED_CHECKS)
                 .map(Map.Entry::getKey)
-                .filter(other -> !other.equals(asking) && held.get(other) > 0)
+                .filter(other -> !other.equals(asking) && bytesOf(other) > 0)
                 .findFirst();
     }
 
@@ -145,5 +236,7 @@ final class Occupancy {
         }
         remove(stalled);
         stalled.evict(why);
+        // The objects of a stalled connection outlive the young generation.
+        HeapGarbage.collectIfGrownBy(GARBAGE_BYTES);
     }
 }

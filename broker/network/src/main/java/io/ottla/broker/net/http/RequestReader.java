@@ -27,10 +27,13 @@ import java.util.function.Consumer;
  * received bytes into objects at once, which take many times their size. Used by the port's loop.
  */
 final class RequestReader {
+    /** The beginning of a head is decoded as it arrives, so that a client of another protocol is told at once. */
+    private static final int EAGER_BYTES = 256;
+
     private final ChannelHandlerContext context;
     private final Queue<HttpObject> decoded = new ArrayDeque<>(2);
 
-    /** The bytes that are not decoded yet. */
+    /** The bytes that are not decoded yet, in the port's pool. */
     private ByteBuf input = Unpooled.EMPTY_BUFFER;
 
     /** Null between requests, since it keeps a buffer as long as the longest line. */
@@ -49,9 +52,15 @@ final class RequestReader {
 
     void add(ByteBuf received) {
         if (!input.isReadable()) {
-            input = Unpooled.buffer(received.readableBytes());
+            input.release();
+            input = context.alloc().directBuffer(received.readableBytes());
         }
         input.discardReadBytes().writeBytes(received);
+    }
+
+    private void freeInput() {
+        input.release();
+        input = Unpooled.EMPTY_BUFFER;
     }
 
     void endInput() {
@@ -64,7 +73,7 @@ final class RequestReader {
             input.skipBytes(1);
         }
         if (!input.isReadable()) {
-            input = Unpooled.EMPTY_BUFFER;
+            freeInput();
         }
     }
 
@@ -103,8 +112,11 @@ final class RequestReader {
             if (first < ' ') {
                 throw broken(HttpRefusal.MALFORMED, "this port speaks HTTP");
             }
-            decoder = new Decoder();
         }
+        if (!isHeadWorthDecoding()) {
+            return Optional.empty();
+        }
+        decoder = decoder == null ? new Decoder() : decoder;
         if (!(next() instanceof HttpRequest head)) {
             return Optional.empty();
         }
@@ -117,6 +129,26 @@ final class RequestReader {
             throw broken(HttpRefusal.MALFORMED, "this port has no WebSockets");
         }
         return Optional.of(head);
+    }
+
+    /** Decoding moves bytes to the heap, so the rest of a head waits until it is complete, or may be past a limit. */
+    private boolean isHeadWorthDecoding() {
+        long bytes = lineBytes + input.readableBytes();
+        if (bytes <= EAGER_BYTES || bytes > HttpLimits.HEAD_BYTES_MAX || hasInputEnded) {
+            return true;
+        }
+        int start = input.readerIndex();
+        for (int lines = 0; lines <= HttpLimits.HEADERS_MAX; lines++) {
+            int end = input.indexOf(start, input.writerIndex(), (byte) '\n');
+            if (end < 0) {
+                return false;
+            }
+            if (end - start <= 1) {
+                return true;
+            }
+            start = end + 1;
+        }
+        return true;
     }
 
     /** Passes on the content of the body, as far as it has arrived. */
@@ -139,7 +171,7 @@ final class RequestReader {
 
     void discardAll() {
         endRequest();
-        input = Unpooled.EMPTY_BUFFER;
+        freeInput();
     }
 
     /** Returns null if more bytes are needed. */
@@ -150,7 +182,7 @@ final class RequestReader {
             decoded.addAll(decoder.step());
         }
         if (!input.isReadable()) {
-            input = Unpooled.EMPTY_BUFFER;
+            freeInput();
         }
         HttpObject next = decoded.poll();
         if (next == null && hasInputEnded) {

@@ -3,6 +3,7 @@ package io.ottla.broker.net.http;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
@@ -10,30 +11,37 @@ import javax.net.ssl.SSLSession;
 /** The socket of a connection, and its TLS if it has any. Used by the port's loop. */
 final class Transport {
     private final SocketChannel channel;
-    private final Optional<SslHandler> tls;
+    private final boolean hasTls;
     private final InetSocketAddress local;
     private final InetSocketAddress remote;
 
     /** The two ends of a connection, as a handler may know them. */
     record Ends(InetSocketAddress local, InetSocketAddress remote, Optional<SSLSession> tls) {}
 
-    Transport(SocketChannel channel, Optional<SslHandler> tls) {
+    Transport(SocketChannel channel, boolean hasTls) {
         this.channel = channel;
-        this.tls = tls;
+        this.hasTls = hasTls;
         this.local = channel.localAddress();
         this.remote = channel.remoteAddress();
     }
 
     Ends ends() {
-        // A lambda here would load the classes of TLS for a port without it.
-        return new Ends(
-                local, remote, tls.isPresent() ? Optional.of(tls.get().engine().getSession()) : Optional.empty());
+        return new Ends(local, remote, hasTls ? Optional.of(tls().engine().getSession()) : Optional.empty());
+    }
+
+    InetAddress client() {
+        return remote.getAddress();
+    }
+
+    /** Called only after the handshake. */
+    private SslHandler tls() {
+        return channel.pipeline().get(SslHandler.class);
     }
 
     /** Closes this half of the connection, after all that was written. */
     void endOutput() {
-        var written = tls.isPresent()
-                ? tls.get().closeOutbound()
+        var written = hasTls
+                ? tls().closeOutbound()
                 : channel.pipeline().firstContext().writeAndFlush(Unpooled.EMPTY_BUFFER);
         var unused = written.addListener(done -> {
             var unusedEnd = channel.shutdownOutput();

@@ -15,6 +15,9 @@
  * connection has one request at a time, and reads its body only if the handler asks for it. At a limit of {@link
  * io.ottla.broker.net.http.HttpLimits}, the connection that has stalled longest gives way.
  *
+ * <p>The bytes of an unfinished request lie in the port's pool of direct memory. On the heap, they would reach the old
+ * generation before their connection is evicted, and a flood would make the heap grow to its limit.
+ *
  * <p>A node without HTTP ports loads none of these classes.
  */
 package io.ottla.broker.net.http;

@@ -1,7 +1,6 @@
 package io.ottla.broker.net.tls;
 
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -28,20 +27,18 @@ public final class TlsSockets {
         this.endpoint = endpoint;
     }
 
-    /**
-     * Adds TLS to a connection that an HTTP port has accepted. The connection's own loop computes the handshake.
-     *
-     * <p>It asks for a certificate only if the listener demands one, since a browser would ask its user to choose.
-     */
-    public SslHandler encryptAccepted(ChannelPipeline pipeline) {
+    /** Adds TLS to a connection that an HTTP port has accepted. The connection's own loop computes the handshake. */
+    public void encryptAccepted(ChannelPipeline pipeline, HandshakeTurns turns) {
+        pipeline.addLast(new WaitingHello(this::forBrowser, turns));
+    }
+
+    /** Asks for a certificate only if the listener demands one, since a browser would ask its user to choose. */
+    private SSLEngine forBrowser() {
         SSLEngine engine = endpoint.context().forClient();
         if (engine.getWantClientAuth()) {
             engine.setWantClientAuth(false);
         }
-        SslHandler handler = new SslHandler(engine);
-        handler.setHandshakeTimeoutMillis(TlsEndpoint.HANDSHAKE_MS);
-        pipeline.addLast(handler);
-        return handler;
+        return engine;
     }
 
     /** Encrypts a connection to this node. It must show its own certificate, whose names do not matter. */

@@ -2,6 +2,7 @@ package io.ottla.broker.net.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,10 @@ class OccupancyTest {
     private final List<String> evicted = new ArrayList<>();
 
     private Occupancy.Occupant connection(String name, int bytes) {
+        return connection(name, "all", bytes);
+    }
+
+    private Occupancy.Occupant connection(String name, String user, int bytes) {
         Occupancy.Occupant connection = new Occupancy.Occupant() {
             @Override
             public void checkDeadline() {}
@@ -26,7 +31,7 @@ class OccupancyTest {
                 evicted.add(name);
             }
         };
-        occupancy.add(connection);
+        occupancy.add(connection, Sender.ofUser(user));
         assertThat(occupancy.hold(connection, bytes)).isTrue();
         return connection;
     }
@@ -73,5 +78,38 @@ class OccupancyTest {
 
         assertThat(occupancy.hold(asking, 50)).isTrue();
         assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void theSenderWithMostConnectionsLosesOneFirst() {
+        connection("slow", "careful", 0);
+        for (int count = 0; count < 11; count++) {
+            connection("flood " + count, "careless", 0);
+        }
+
+        assertThat(evicted).containsExactly("flood 0", "flood 1");
+    }
+
+    @Test
+    void aSenderWithMostOfTheMemoryGivesWayToAnotherAtOnce() {
+        connection("first", "careless", 40);
+        connection("second", "careless", 40);
+        assertThat(occupancy.hold(connection("third", "careless", 0), 40)).isFalse();
+
+        connection("other", "careful", 40);
+
+        assertThat(evicted).containsExactly("first");
+    }
+
+    @Test
+    void aSenderLeavesSomeOfTheHandledRequestsToOthers() {
+        List<Boolean> admitted = new ArrayList<>();
+        for (int count = 0; count < 9; count++) {
+            Occupancy.Occupant request = connection("request", 0);
+            occupancy.isHandled(request);
+            admitted.add(occupancy.chargeTo(request, Sender.ofUser(count < 8 ? "careless" : "careful")));
+        }
+
+        assertThat(admitted).containsExactly(true, true, true, true, true, true, true, false, true);
     }
 }
