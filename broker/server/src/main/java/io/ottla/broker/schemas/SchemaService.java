@@ -16,6 +16,7 @@ import io.ottla.schemas.rest.RestApi;
 import io.ottla.schemas.rest.Rights;
 import io.ottla.schemas.rest.Server;
 import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.storage.budget.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +34,13 @@ import org.slf4j.LoggerFactory;
 public final class SchemaService implements Schemas {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaService.class);
 
-    /** Two, so that one slow check leaves room for other requests. */
-    private static final int CHECKERS = 2;
+    /** Two, so that one slow check leaves room for the sender's other requests. */
+    private static final int CHECKERS_OF_SENDER = 2;
+
+    /** One sender leaves a thread to the others. */
+    private static final int CHECKERS = CHECKERS_OF_SENDER + 1;
+
+    private static final Sender REHEARSALS = Sender.ofUser("the console");
 
     private static final int CLEARED_AT_ONCE = 5_000;
 
@@ -68,11 +74,11 @@ public final class SchemaService implements Schemas {
         this.api = new RestApi(parser, bytesMax)
                 .servedBy(new Server(() -> node.views().get().image().clusterId(), version()));
         this.leader = new AtomicReference<>(node.leader());
-        this.checkers = new WorkQueue(pool("schema-checker", CHECKERS), node.steadyMs());
+        this.checkers = new WorkQueue(pool("schema-checker", CHECKERS), CHECKERS_OF_SENDER, node.steadyMs());
         this.reader = new TopicReader(node, brokers());
         this.catchUps = new CatchUps(node, brokers(), reader, pool("schema-catch-up", 1));
         this.writer =
-                new TopicWriter(node, brokers(), reader, new WorkQueue(pool("schema-writer", 1), node.steadyMs()));
+                new TopicWriter(node, brokers(), reader, new WorkQueue(pool("schema-writer", 1), 1, node.steadyMs()));
         pool("schema-reader", 1).execute(reader::run);
     }
 
@@ -124,20 +130,20 @@ public final class SchemaService implements Schemas {
     public CompletableFuture<Response> answer(Request request, Requester requester) {
         Reach reach = node.leader().isMissing() ? Reach.NO_LEADER : Reach.WHOLE;
         return untilClosed(answerFromImage(
-                        request, requester.rights(), reach, () -> answerAfterCatchUp(request, requester)))
+                        request, requester, reach, () -> answerAfterCatchUp(request, requester)))
                 .exceptionally(SchemaService::errorFor);
     }
 
     /** Decides a request, and writes nothing. The result does not fail. */
     public CompletableFuture<Outcome> rehearse(Request request, Rights rights) {
         return untilClosed(catchUps.begin()
-                        .thenCompose(reading -> check(() -> api.decide(request, reading.basis(), rights))))
+                        .thenCompose(reading -> check(REHEARSALS, () -> api.decide(request, reading.basis(), rights))))
                 .exceptionally(failure -> new Outcome(errorFor(failure), List.of()));
     }
 
     private CompletableFuture<Response> answerFromImage(
-            Request request, Rights rights, Reach reach, Supplier<CompletableFuture<Response>> otherwise) {
-        return check(() -> api.answerWithoutCatchingUp(request, known(), rights, reach))
+            Request request, Requester requester, Reach reach, Supplier<CompletableFuture<Response>> otherwise) {
+        return check(requester.sender(), () -> api.answerWithoutCatchingUp(request, known(), requester.rights(), reach))
                 .thenCompose(
                         known -> known.map(CompletableFuture::completedFuture).orElseGet(otherwise));
     }
@@ -150,18 +156,18 @@ public final class SchemaService implements Schemas {
                 .thenCompose(failure -> failure.isEmpty()
                         ? change(caughtUp.join(), decide, requester.actor()).thenApply(Outcome::response)
                         : answerFromImage(
-                                request, rights, Reach.CUT_OFF, () -> CompletableFuture.failedFuture(failure.get())));
+                                request, requester, Reach.CUT_OFF, () -> CompletableFuture.failedFuture(failure.get())));
     }
 
     private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide, Actor actor) {
-        return check(() -> decide.apply(reading.basis()))
+        return check(Requester.senderOf(actor), () -> decide.apply(reading.basis()))
                 .thenCompose(outcome -> outcome.records().isEmpty()
                         ? CompletableFuture.completedFuture(outcome)
                         : writer.write(reading, outcome, decide, actor));
     }
 
-    private <T> CompletableFuture<T> check(Supplier<T> task) {
-        return checkers.submit(waiting -> task.get());
+    private <T> CompletableFuture<T> check(Sender sender, Supplier<T> task) {
+        return checkers.submit(sender, waiting -> task.get());
     }
 
     private static Response errorFor(Throwable failure) {

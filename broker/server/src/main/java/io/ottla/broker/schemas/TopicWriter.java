@@ -53,6 +53,7 @@ final class TopicWriter {
     CompletableFuture<Outcome> write(
             Reading basis, Outcome decided, Function<SchemaTopic, Outcome> decide, Actor actor) {
         return thread.submit(
+                Requester.senderOf(actor),
                 waiting -> new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run(actor));
     }
 

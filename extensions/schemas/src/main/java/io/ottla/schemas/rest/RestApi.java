@@ -59,6 +59,13 @@ public final class RestApi {
                 Stream.concat(routes.stream(), server.routes().stream()).toList());
     }
 
+    /** The routes of an API with a server, each as in {@code GET /subjects/{subject}}. For tests that cover all. */
+    public static List<String> routeNames() {
+        return Stream.concat(ROUTES.stream(), new Server(() -> "", "").routes().stream())
+                .map(route -> route.method() + " /" + String.join("/", route.pattern()))
+                .toList();
+    }
+
     /** Answers from an image that may be behind: a known id, version or schema, or an address without a route. */
     public Optional<Response> answerWithoutCatchingUp(Request request, Registry registry, Rights rights, Reach reach) {
         Routed routed;

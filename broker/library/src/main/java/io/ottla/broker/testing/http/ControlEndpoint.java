@@ -12,13 +12,18 @@ import io.ottla.broker.testing.call.WrongArgumentException;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -41,6 +46,13 @@ public final class ControlEndpoint implements AutoCloseable {
     private final KnownHosts hosts;
     private final Future<Routes> routes;
 
+    /** A call gets a thread of the system only when its body is complete, since such a thread takes much memory. */
+    private final ExecutorService calls = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("ottla-test-listener").daemon().factory());
+
+    /** Lists of records are made one at a time, since each takes several times its size until the port has it. */
+    private final Semaphore listing = new Semaphore(1, true);
+
     private record Answer(int status, JsonObject json) {
         static Answer error(int status, String message) {
             return new Answer(status, new JsonObject().put("error", message));
@@ -51,11 +63,7 @@ public final class ControlEndpoint implements AutoCloseable {
     public ControlEndpoint(Endpoint wanted, KnownHosts hosts, Future<Routes> routes) throws IOException {
         this.hosts = hosts;
         this.routes = routes;
-        this.listener = HttpPort.bind(
-                new InetSocketAddress(wanted.host(), wanted.port()),
-                Optional.empty(),
-                Executors.newCachedThreadPool(
-                        Thread.ofPlatform().name("ottla-test-listener").daemon().factory()));
+        this.listener = HttpPort.bind(new InetSocketAddress(wanted.host(), wanted.port()), Optional.empty());
         InetSocketAddress bound = listener.address();
         this.address =
                 new Endpoint(bound.getAddress().isAnyLocalAddress() ? "localhost" : wanted.host(), bound.getPort());
@@ -71,14 +79,42 @@ public final class ControlEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        Answer answer = answer(exchange);
+        try (ListingTurn turn = new ListingTurn()) {
+            send(exchange, answer(exchange, turn));
+        }
+    }
+
+    private final class ListingTurn implements AutoCloseable {
+        private boolean isTaken;
+
+        void take() throws IOException {
+            try {
+                listing.acquire();
+                isTaken = true;
+            } catch (InterruptedException e) {
+                throw closing();
+            }
+        }
+
+        @Override
+        public void close() {
+            listing.release(isTaken ? 1 : 0);
+        }
+    }
+
+    private static InterruptedIOException closing() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("the control closes");
+    }
+
+    private static void send(HttpExchange exchange, Answer answer) throws IOException {
         Answers.forbidCachingAndSniffing(exchange);
         exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         exchange.setHeader("Connection", "close");
         exchange.send(answer.status(), "application/json", answer.json().toBytes());
     }
 
-    private Answer answer(HttpExchange exchange) throws IOException {
+    private Answer answer(HttpExchange exchange, ListingTurn turn) throws IOException {
         if (!hosts.contain(exchange.header("Host"))) {
             return Answer.error(
                     421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.header("Host")));
@@ -88,7 +124,7 @@ public final class ControlEndpoint implements AutoCloseable {
             return Answer.error(403, "web pages cannot use the control for tests");
         }
         try {
-            return route(exchange, Patience.result(routes, Patience.USUAL, "the brokers are still starting"));
+            return route(exchange, turn, Patience.result(routes, Patience.USUAL, "the brokers are still starting"));
         } catch (WrongArgumentException e) {
             return new Answer(400, new JsonObject().put("field", e.field()).put("error", e.getMessage()));
         } catch (HttpRefusal e) {
@@ -103,7 +139,7 @@ public final class ControlEndpoint implements AutoCloseable {
         }
     }
 
-    private static Answer route(HttpExchange exchange, Routes offered) throws IOException {
+    private Answer route(HttpExchange exchange, ListingTurn turn, Routes offered) throws IOException {
         String path = exchange.uri().getRawPath();
         List<Route> atPath = offered.all().stream()
                 .filter(route -> route.variables(path).isPresent())
@@ -113,12 +149,29 @@ public final class ControlEndpoint implements AutoCloseable {
         }
         for (Route route : atPath) {
             if (route.method().equals(exchange.method())) {
-                return new Answer(200, route.call(path, body(exchange)));
+                Map<String, Object> body = body(exchange);
+                if (route.path().equals(Routes.RECORDS)) {
+                    turn.take();
+                }
+                return new Answer(200, call(route, path, body));
             }
         }
         String allowed = atPath.stream().map(Route::method).collect(Collectors.joining(", "));
         exchange.setHeader("Allow", allowed);
         return Answer.error(405, "this path takes only " + allowed);
+    }
+
+    private JsonObject call(Route route, String path, Map<String, Object> body) throws IOException {
+        try {
+            return calls.submit(() -> route.call(path, body)).get();
+        } catch (InterruptedException | RejectedExecutionException e) {
+            throw closing();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        }
     }
 
     private static Map<String, Object> body(HttpExchange exchange) throws IOException {
@@ -156,5 +209,6 @@ public final class ControlEndpoint implements AutoCloseable {
     @Override
     public void close() {
         listener.close();
+        calls.shutdownNow();
     }
 }

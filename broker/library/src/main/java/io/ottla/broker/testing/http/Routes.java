@@ -24,8 +24,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The calls that are offered over HTTP. Any thread may use them. */
 public final class Routes {
+    static final String RECORDS = "/topics/:topic/records";
+
     private static final List<String> OF_FAULT =
             List.of("api", "topic", "group", "clientId", "times", "do", "error", "delayMs");
+
+    private static final int FAULTS_MAX = 10_000;
+    private static final int NAME_LENGTH_MAX = 1_000;
+
+    /** For the JSON of a topic's records. */
+    private static final long LIST_BYTES_MAX = Math.min(Runtime.getRuntime().maxMemory() / 16, 1 << 29);
 
     private final Steering control;
     private final Advertiser advertiser;
@@ -59,8 +67,8 @@ public final class Routes {
                 new Route("DELETE", "/faults/#id", List.of(), this::removeFault),
                 Route.post("/faults/#id/awaitHit", in -> fault(in).awaitHit(in.timeout()), "timeoutMs"),
                 Route.get(
-                        "/topics/:topic/records",
-                        in -> new JsonObject().put("records", topic(in).records(), Routes::json)),
+                        RECORDS,
+                        in -> new JsonObject().put("records", control.records(in.text("topic"), LIST_BYTES_MAX), Routes::json)),
                 Route.post("/topics/:topic/compact", in -> topic(in).compact()),
                 Route.post("/topics/:topic/expire", in -> topic(in).expire()),
                 Route.get(leader, in -> new JsonObject().put("broker", topic(in).leader(in.number("partition")))),
@@ -103,10 +111,13 @@ public final class Routes {
     }
 
     private JsonObject addFault(Fields in) {
+        if (faults.size() >= FAULTS_MAX) {
+            throw new IllegalStateException("there are " + FAULTS_MAX + " faults already; end them by DELETE /faults");
+        }
         FaultPlan plan = control.on(in.constant("api", ApiKey.values(), "Produce"));
-        plan = in.has("topic") ? plan.topic(in.text("topic")) : plan;
-        plan = in.has("group") ? plan.group(in.text("group")) : plan;
-        plan = in.has("clientId") ? plan.clientId(in.text("clientId")) : plan;
+        plan = in.has("topic") ? plan.topic(name(in, "topic")) : plan;
+        plan = in.has("group") ? plan.group(name(in, "group")) : plan;
+        plan = in.has("clientId") ? plan.clientId(name(in, "clientId")) : plan;
         plan = in.has("times") ? plan.times(in.number("times")) : plan;
         Fault fault = switch (String.valueOf(in.values().get("do"))) {
             case "fail" -> {
@@ -126,6 +137,13 @@ public final class Routes {
         int id = lastFaultId.incrementAndGet();
         faults.put(id, fault);
         return reach().put("id", id);
+    }
+
+    private static String name(Fields in, String field) {
+        if (in.text(field).length() > NAME_LENGTH_MAX) {
+            throw in.wrong(field, "at most " + NAME_LENGTH_MAX + " characters");
+        }
+        return in.text(field);
     }
 
     private static void refuse(Fields in, String... names) {

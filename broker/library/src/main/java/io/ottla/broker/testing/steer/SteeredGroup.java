@@ -53,7 +53,7 @@ record SteeredGroup(Brokers brokers, String id) implements GroupControl {
                 .toList();
         NotYetException.unless(!partitions.isEmpty(), "it reads no topic");
         for (TopicPartition partition : partitions) {
-            List<StoredRecord> left = CommittedRecords.read(brokers, partition, offsets.getOrDefault(partition, 0L), 1);
+            List<StoredRecord> left = CommittedRecords.read(brokers, partition, offsets.getOrDefault(partition, 0L), 0);
             if (!left.isEmpty()) {
                 throw new NotYetException("it has not committed the record at offset "
                         + left.getFirst().offset() + " of " + partition);

@@ -24,11 +24,24 @@ record SteeredTopic(Brokers brokers, String name) implements TopicControl {
 
     @Override
     public List<StoredRecord> records() {
+        return records(Long.MAX_VALUE);
+    }
+
+    List<StoredRecord> records(long jsonBytesMax) {
         Patience patience = afterMarkers("the records");
-        return partitions().stream()
-                .flatMap(partition ->
-                        patience.get(() -> CommittedRecords.read(brokers, partition, 0, Integer.MAX_VALUE)).stream())
-                .toList();
+        List<StoredRecord> all = new ArrayList<>();
+        long bytes = 0;
+        for (TopicPartition partition : partitions()) {
+            long left = jsonBytesMax - bytes;
+            List<StoredRecord> some = patience.get(() -> CommittedRecords.read(brokers, partition, 0, left));
+            bytes += some.stream().mapToLong(CommittedRecords::jsonBytesOf).sum();
+            if (bytes > jsonBytesMax) {
+                throw new IllegalStateException("the records of " + name + " take more than " + jsonBytesMax
+                        + " bytes as JSON; read them with a consumer, or give the brokers more heap");
+            }
+            all.addAll(some);
+        }
+        return List.copyOf(all);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.testing.FaultPlan;
 import io.ottla.broker.testing.GroupControl;
 import io.ottla.broker.testing.OttlaControl;
+import io.ottla.broker.testing.StoredRecord;
 import io.ottla.broker.testing.TopicControl;
 import io.ottla.broker.testing.call.Patience;
 import io.ottla.broker.testing.call.WrongArgumentException;
@@ -38,6 +39,11 @@ public final class Steering implements OttlaControl {
     @Override
     public TopicControl topic(String name) {
         return new SteeredTopic(brokers, Objects.requireNonNull(name, "name"));
+    }
+
+    /** Like {@link TopicControl#records}, but throws an {@link IllegalStateException} if their JSON would be larger. */
+    public List<StoredRecord> records(String topic, long jsonBytesMax) {
+        return new SteeredTopic(brokers, topic).records(jsonBytesMax);
     }
 
     @Override

@@ -67,6 +67,13 @@ class ControlEndpointTest {
     }
 
     @Test
+    void aFaultKeepsNoLongName() throws IOException {
+        assertThat(call("POST /faults", "{'api':'Produce','do':'loseAnswer','clientId':'" + "a".repeat(1_001) + "'}"))
+                .startsWith("400 {'field':'clientId'")
+                .contains("at most 1000 characters");
+    }
+
+    @Test
     void aResetNamesTheFaultsThatWereNeverHit() throws IOException {
         assertThat(call("POST /faults", "{'api':'Produce','topic':'t','times':1,'do':'loseAnswer'}"))
                 .isEqualTo("200 {'brokers':[1],'id':1}");

@@ -15,11 +15,14 @@ import java.io.InterruptedIOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,6 +54,9 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** The scrapes that wait must leave connections to health checks. */
     private static final int SCRAPES_MAX = 20;
 
+    /** Beyond these, an address without a waiting scrape gets one of these places. */
+    private static final int SPARE_SCRAPES = 5;
+
     /** An estimate of what a {@link PageSection} keeps while it is written. */
     private static final int SECTION_BYTES = 2 << 20;
 
@@ -67,6 +73,11 @@ public final class MetricsEndpoint implements AutoCloseable {
 
     private final HttpPort listener;
     private final Semaphore scrapes = new Semaphore(SCRAPES_MAX);
+    private final Semaphore spareScrapes = new Semaphore(SPARE_SCRAPES);
+
+    /** The scrapes that each address has at the moment. Has no zeros. */
+    private final Map<InetAddress, Integer> scrapesByAddress = new ConcurrentHashMap<>();
+
     private final Semaphore making = new Semaphore(PAGES_IN_MAKING_MAX, true);
 
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
@@ -143,7 +154,12 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     private void sendMetrics(HttpExchange exchange) throws IOException {
-        if (!scrapes.tryAcquire()) {
+        InetAddress client = exchange.remoteAddress().getAddress();
+        boolean isItsOnly = scrapesByAddress.merge(client, 1, Integer::sum) == 1;
+        Semaphore place =
+                scrapes.tryAcquire() ? scrapes : isItsOnly && spareScrapes.tryAcquire() ? spareScrapes : null;
+        if (place == null) {
+            endScrapeOf(client);
             String limit = "at most " + SCRAPES_MAX + " scrapes may wait for their pages: try again";
             sendLine(exchange, HttpURLConnection.HTTP_UNAVAILABLE, limit);
             return;
@@ -156,7 +172,8 @@ public final class MetricsEndpoint implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the endpoint closes");
         } finally {
-            scrapes.release();
+            place.release();
+            endScrapeOf(client);
         }
         // This waits for the client, and so comes after the places are given back.
         if (rest.isPresent()) {
@@ -167,6 +184,10 @@ public final class MetricsEndpoint implements AutoCloseable {
             lines.flush();
             exchange.sendPart(rest.get().own());
         }
+    }
+
+    private void endScrapeOf(InetAddress client) {
+        scrapesByAddress.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
     }
 
     /** The body of a page that is sent in parts: the first section, and then the broker's own metrics. */

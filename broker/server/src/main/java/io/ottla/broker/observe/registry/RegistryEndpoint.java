@@ -16,14 +16,13 @@ import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -35,13 +34,13 @@ public final class RegistryEndpoint implements AutoCloseable {
     private static final long ANSWER_PATIENCE_MS = 50_000;
 
     /** A body takes several times its size while it is decoded and parsed. */
-    private static final int ROOM_BYTES =
+    private static final int SHARE_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 64, RestApi.BODY_BYTES_MAX, 256 << 20);
 
     private final HttpPort listener;
     private final RegistryGuard guard;
     private final Metrics metrics;
-    private final Semaphore room = new Semaphore(ROOM_BYTES);
+    private final BodyRoom.Shared room = new BodyRoom.Shared(SHARE_BYTES);
 
     /** Null until {@link #serve}. */
     private volatile Serving serving;
@@ -78,48 +77,47 @@ public final class RegistryEndpoint implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        try (BodyRoom own = new BodyRoom(room, ROOM_BYTES)) {
-            Response response;
-            try {
-                response = answer(exchange, own);
-                own.growTo(response.body().length());
-            } catch (Refusal refusal) {
-                response = Response.error(refusal.reason(), refusal.getMessage());
-                own.close();
+        try {
+            guard.check(exchange.method(), exchange::header);
+            Serving now = serving;
+            if (now == null) {
+                throw new Refusal(Reason.BUSY, "The broker is starting.");
             }
-            send(exchange, response);
+            ConnectionInfo connection = now.gate().connectionOf(exchange);
+            try {
+                answer(exchange, now.service(), now.gate().admit(exchange, connection));
+            } finally {
+                connection.attachments().closed();
+            }
+        } catch (Refusal refusal) {
+            send(exchange, Response.error(refusal.reason(), refusal.getMessage()));
         }
     }
 
-    private Response answer(HttpExchange exchange, BodyRoom own) throws IOException {
-        guard.check(exchange.method(), exchange::header);
-        Serving now = serving;
-        if (now == null) {
-            throw new Refusal(Reason.BUSY, "The broker is starting.");
-        }
-        ConnectionInfo connection = now.gate().connectionOf(exchange);
-        try {
-            Requester requester = now.gate().admit(exchange, connection);
-            Request request = Request.of(exchange.method(), target(exchange.uri()), own.decode(body(exchange)));
-            return now.service().answer(request, requester).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
+    private void answer(HttpExchange exchange, SchemaService service, Requester requester) throws IOException {
+        try (BodyRoom own = new BodyRoom(room, requester.sender())) {
+            String body = own.decode(body(exchange, requester.sender()));
+            Request request = Request.of(exchange.method(), target(exchange.uri()), body);
+            Response response = service.answer(request, requester).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
+            own.growTo(response.bytes().remaining());
+            send(exchange, response);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the request has ended", e);
         } catch (ExecutionException | TimeoutException late) {
             throw new Refusal(Reason.TIMEOUT, "The registry has not answered in time. A change may still take effect.");
-        } finally {
-            connection.attachments().closed();
         }
     }
 
-    private static byte[] body(HttpExchange exchange) throws IOException {
+    private static byte[] body(HttpExchange exchange, Sender sender) throws IOException {
         try {
+            exchange.chargeTo(sender);
             return exchange.body(RestApi.BODY_BYTES_MAX);
         } catch (HttpRefusal e) {
             throw switch (e.status()) {
                 case HttpRefusal.BODY_TOO_LARGE ->
                     new Refusal(Reason.TOO_LARGE, "The body has more than " + RestApi.BODY_BYTES_MAX + " bytes.");
-                case HttpRefusal.UNAVAILABLE -> new Refusal(Reason.BUSY, "The body was not read: " + e.getMessage());
+                case HttpRefusal.UNAVAILABLE -> new Refusal(Reason.BUSY, "The request was not read: " + e.getMessage());
                 default -> new Refusal(Reason.BAD_REQUEST, "The body was not read: " + e.getMessage());
             };
         }
@@ -142,7 +140,7 @@ public final class RegistryEndpoint implements AutoCloseable {
         if (response.status() == Reason.NOT_LOGGED_IN.status()) {
             Answers.askForLogin(exchange);
         }
-        exchange.send(response.status(), type, response.body().getBytes(StandardCharsets.UTF_8));
+        exchange.send(response.status(), type, response.bytes().array());
     }
 
     /** Stops serving, without waiting for requests in progress. */
