@@ -147,7 +147,7 @@ class Secure(ClusterTest):
         await_job("Made 7 changes.")
 
         self.roll_out(provisioning=declared | {"topics": [{"name": "prices", "config": {"retention.ms": 864_000_000}}]})
-        await_job("Made 2 changes.")
+        await_job("Made 1 change.")
 
         # Debian's librdkafka is too old for SCRAM.
         (node.volumes["run"] / "shop").write_text((node.volumes["run"] / "client.properties").read_text() + """
