@@ -101,7 +101,8 @@ class CostlyRoutesTest {
     }
 
     static Stream<Row> rows() {
-        return CostlyRoutes.all().stream().filter(row -> row.toString().matches(System.getProperty("http.cases", ".*")));
+        return CostlyRoutes.all().stream()
+                .filter(row -> row.toString().matches(System.getProperty("http.cases", ".*")));
     }
 
     @ParameterizedTest
@@ -130,7 +131,10 @@ class CostlyRoutesTest {
         List<Witness.Seen> seen = List.of(writes.end(), health.end(), registry.end());
         System.out.printf(
                 "%s: %s in %d ms. The slowest write, health check and request to the registry took %s ms%n",
-                row, statuses, tookMs, seen.stream().map(Witness.Seen::slowestMs).toList());
+                row,
+                statuses,
+                tookMs,
+                seen.stream().map(Witness.Seen::slowestMs).toList());
         assertThat(seen).flatMap(Witness.Seen::failures).isEmpty();
     }
 
@@ -172,7 +176,11 @@ class CostlyRoutesTest {
     }
 
     private static List<String> found(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     /** No request lists them, so this asks the distribution's classes. */

@@ -11,6 +11,7 @@ import io.ottla.compat.process.TlsSockets;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -63,7 +64,8 @@ final class HttpNode implements AutoCloseable {
         }
         Path certificates = folder.resolve("certificates");
         if (hasTls) {
-            for (var setting : NodeSecurity.strictest(certificates, List.of()).ofNodes().entrySet()) {
+            for (var setting :
+                    NodeSecurity.strictest(certificates, List.of()).ofNodes().entrySet()) {
                 settings = setting.getKey().startsWith("ssl.")
                         ? settings.with(setting.getKey(), setting.getValue())
                         : settings;
@@ -96,7 +98,7 @@ final class HttpNode implements AutoCloseable {
         socket.setTcpNoDelay(true);
         socket.setReuseAddress(true);
         socket.bind(new InetSocketAddress(user.equals(CAREFUL) ? "127.0.0.1" : "127.0.0.2", 0));
-        socket.connect(new InetSocketAddress("127.0.0.1", ports.get(port)), PATIENCE_MS);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(port)), PATIENCE_MS);
         return socket;
     }
 

@@ -20,7 +20,8 @@ class ClientPatternTest {
                     "\\) \\[ \\\\ \\1 \\w \\p{L} \\x{61} \\Q)*\\E \\c) [ab] (a|b)")
             .split(" ");
 
-    private static final List<String> TEXTS = List.of("", "a", "b", "A", "ab", "aa", "aab", ")", "(", "?", "=", ")*", "]");
+    private static final List<String> TEXTS =
+            List.of("", "a", "b", "A", "ab", "aa", "aab", ")", "(", "?", "=", ")*", "]");
 
     @Test
     void aPatternMatchesTheSameTextsAsInJava() {

@@ -105,7 +105,8 @@ class ApplyProgramTest {
 
     @Test
     void aCommandThatLogsInSetsOnlyAChangedPassword(@TempDir Path folder) throws Exception {
-        String root = user("root", SCRAM, "authorization: {type: simple, acls: [{resource: {type: cluster}, operations: [All]}]}");
+        String root = user(
+                "root", SCRAM, "authorization: {type: simple, acls: [{resource: {type: cluster}, operations: [All]}]}");
         admin.applyWith(0, root + user("shop", SCRAM) + secret("hush"));
         Path login = Files.writeString(
                 folder.resolve("root.properties"),

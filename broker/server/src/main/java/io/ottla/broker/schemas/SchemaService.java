@@ -129,8 +129,7 @@ public final class SchemaService implements Schemas {
     /** Answers a request of the API. The result does not fail. */
     public CompletableFuture<Response> answer(Request request, Requester requester) {
         Reach reach = node.leader().isMissing() ? Reach.NO_LEADER : Reach.WHOLE;
-        return untilClosed(answerFromImage(
-                        request, requester, reach, () -> answerAfterCatchUp(request, requester)))
+        return untilClosed(answerFromImage(request, requester, reach, () -> answerAfterCatchUp(request, requester)))
                 .exceptionally(SchemaService::errorFor);
     }
 
@@ -156,7 +155,10 @@ public final class SchemaService implements Schemas {
                 .thenCompose(failure -> failure.isEmpty()
                         ? change(caughtUp.join(), decide, requester.actor()).thenApply(Outcome::response)
                         : answerFromImage(
-                                request, requester, Reach.CUT_OFF, () -> CompletableFuture.failedFuture(failure.get())));
+                                request,
+                                requester,
+                                Reach.CUT_OFF,
+                                () -> CompletableFuture.failedFuture(failure.get())));
     }
 
     private CompletableFuture<Outcome> change(Reading reading, Function<SchemaTopic, Outcome> decide, Actor actor) {

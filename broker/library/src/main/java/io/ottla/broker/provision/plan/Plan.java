@@ -55,7 +55,8 @@ public record Plan(
         }
         Set<ScramMechanism> others = EnumSet.copyOf(set.mechanisms());
         others.remove(set.password().mechanism());
-        others.removeIf(other -> isStored.test(new Password(set.name(), other, set.password().text())));
+        others.removeIf(other ->
+                isStored.test(new Password(set.name(), other, set.password().text())));
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Change.SetPassword(set.place(), set.password(), others, false));

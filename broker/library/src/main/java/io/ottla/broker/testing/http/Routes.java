@@ -68,7 +68,8 @@ public final class Routes {
                 Route.post("/faults/#id/awaitHit", in -> fault(in).awaitHit(in.timeout()), "timeoutMs"),
                 Route.get(
                         RECORDS,
-                        in -> new JsonObject().put("records", control.records(in.text("topic"), LIST_BYTES_MAX), Routes::json)),
+                        in -> new JsonObject()
+                                .put("records", control.records(in.text("topic"), LIST_BYTES_MAX), Routes::json)),
                 Route.post("/topics/:topic/compact", in -> topic(in).compact()),
                 Route.post("/topics/:topic/expire", in -> topic(in).expire()),
                 Route.get(leader, in -> new JsonObject().put("broker", topic(in).leader(in.number("partition")))),

@@ -203,7 +203,8 @@ final class Occupancy {
     /** Finds a connection of the sender that has most of the memory, even if it makes progress. */
     private Optional<Occupant> holderBeyondShare() {
         return waiting.keySet().stream()
-                .filter(other -> bytesOf(other) > 0 && isBeyondShare(seats.get(other).share().bytes))
+                .filter(other ->
+                        bytesOf(other) > 0 && isBeyondShare(seats.get(other).share().bytes))
                 .findFirst();
     }
 

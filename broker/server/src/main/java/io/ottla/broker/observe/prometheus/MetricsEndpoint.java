@@ -156,8 +156,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     private void sendMetrics(HttpExchange exchange) throws IOException {
         InetAddress client = exchange.remoteAddress().getAddress();
         boolean isItsOnly = scrapesByAddress.merge(client, 1, Integer::sum) == 1;
-        Semaphore place =
-                scrapes.tryAcquire() ? scrapes : isItsOnly && spareScrapes.tryAcquire() ? spareScrapes : null;
+        Semaphore place = scrapes.tryAcquire() ? scrapes : isItsOnly && spareScrapes.tryAcquire() ? spareScrapes : null;
         if (place == null) {
             endScrapeOf(client);
             String limit = "at most " + SCRAPES_MAX + " scrapes may wait for their pages: try again";

@@ -23,7 +23,9 @@ final class MeteredText implements CharSequence {
     /** Tells if the pattern matches the whole text. False if that takes too many steps to find out. */
     static boolean matches(Pattern pattern, String text) {
         try {
-            return pattern.matcher(new MeteredText(text)).useTransparentBounds(true).matches();
+            return pattern.matcher(new MeteredText(text))
+                    .useTransparentBounds(true)
+                    .matches();
         } catch (TooManyReads | StackOverflowError tooHard) {
             return false;
         }

@@ -31,7 +31,8 @@ final class Subscriptions {
             Map<String, Pattern> match = new TreeMap<>();
             for (String entry : values.list("match")) {
                 String[] parts = entry.split("=", -1);
-                match.put(parts[0].trim(), ClientPattern.compile(parts[1].trim()).orElseThrow());
+                match.put(
+                        parts[0].trim(), ClientPattern.compile(parts[1].trim()).orElseThrow());
             }
             return new Subscription(match, new Terms(values.list("metrics"), values.intValue("interval.ms")));
         }
