@@ -34,7 +34,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -78,6 +80,9 @@ final class Api {
 
     private static final int HOT_KEY_LENGTH_MAX = 256;
 
+    private static final Set<String> WITHOUT_PARAMETERS =
+            Set.of("now", "cluster", "topics/NAME", "topics/NAME/count", "groups/NAME");
+
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
     private final Findings.Source findings;
@@ -96,6 +101,12 @@ final class Api {
      * Keeps the page about the cluster. It is kept for longer than others, because rendering it asks the controller.
      */
     private final SharedAnswers clusterPage;
+
+    /** Virtual threads are not preempted. If all of a user's turns computed at once, other users' would wait for them. */
+    private final Semaphore core = new Semaphore(1, true);
+
+    /** For the same reason, limits the pages that read and sort all ACLs, users, quotas or settings. */
+    private final Semaphore asking = new Semaphore(4, true);
 
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
     Api(ClusterClient.Home home, OwnFacts own, Writes writes, Executor threads, LongSupplier clockMs) {
@@ -149,12 +160,13 @@ final class Api {
     private byte[] page(String path, String rawQuery, Optional<SchemaSight> schemas) throws Exception {
         Query query = Query.parse(rawQuery);
         Route route = Route.of(path, query);
-        String address = path + "?" + rawQuery;
         String name = route.name();
+        // A parameter without effect, such as one against caches, must not make the console render a page again.
+        String address = WITHOUT_PARAMETERS.contains(route.kind()) ? route.kind() + "/" + name : path + "?" + rawQuery;
         return switch (route.kind()) {
             case "now" -> now(address);
             case "me" -> authorizer.rightsOf(home, query, clockMs.getAsLong()).toBytes();
-            case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
+            case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
                 checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
@@ -170,14 +182,15 @@ final class Api {
                 asked(address, client -> new AccessPages(client, authorizer).ofTopic(name, query));
             case "topics/NAME/messages" -> {
                 MessageWindow window = MessageWindow.of(query);
-                yield asked(address, client -> new MessageReader(client, name, window, () -> decoder(schemas)).read());
+                Work reading = client -> new MessageReader(client, name, window, () -> decoder(schemas)).read();
+                yield shared.get(address, () -> asClient(reading));
             }
             case "topics/NAME/search" -> search(name, query, schemas);
             case "topics/NAME/encodings" -> encodings(name, schemas.orElseThrow(Refusal::noRegistry));
             case "topics/NAME/hot" ->
                 sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
             case "hot" -> sampled(client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))));
-            case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
+            case "groups" -> computed(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
                 View view = watch.view();
                 checkSight(view.snapshot().groups().containsKey(name), client -> Inquiries.checkGroup(client, name));
@@ -254,8 +267,8 @@ final class Api {
         return asked(address, query.flag("changeable") ? owner::changeable : owner::changed);
     }
 
-    private JsonObject topic(View view, String name, Optional<SchemaSight> schemas) throws Refusal {
-        JsonObject page = Pages.topic(view, name);
+    private JsonObject topic(View view, String name, Optional<SchemaSight> schemas) throws IOException, Refusal {
+        JsonObject page = alone(view, seen -> Pages.topic(seen, name));
         if (schemas.isPresent()) {
             page.putTexts("subjects", subjects(schemas).ofTopic(name));
         }
@@ -366,9 +379,30 @@ final class Api {
         return view.snapshotPages().get(address, () -> rendering.of(view));
     }
 
+    private byte[] computed(View view, String address, Rendering rendering) throws Exception {
+        return seen(view, address, seen -> alone(seen, rendering));
+    }
+
+    /** Renders a page that goes through all groups, and asks no broker. */
+    private JsonObject alone(View view, Rendering rendering) throws IOException, Refusal {
+        core.acquireUninterruptibly();
+        try {
+            return rendering.of(view);
+        } finally {
+            core.release();
+        }
+    }
+
     /** Answers by asking the brokers, unless an answer to the same request is still kept. */
     private byte[] asked(String address, Work work) throws Exception {
-        return shared.get(address, () -> asClient(work));
+        return shared.get(address, () -> {
+            asking.acquire();
+            try {
+                return asClient(work);
+            } finally {
+                asking.release();
+            }
+        });
     }
 
     /** Answers a POST. */

@@ -1,36 +1,70 @@
 package io.ottla.broker.observe.console;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.share.Shares;
+import io.ottla.storage.budget.Sender;
+import java.util.Optional;
 
 /**
- * Lets requests with large bodies in a few at a time. Otherwise the port would read a whole burst at once, and refuse
- * what exceeds its memory. This class refuses nothing, so stalled clients can only delay others. Any thread may use it.
+ * Lets large bodies into the port a few at a time, either those of requests or those of responses. Otherwise one
+ * sender's burst would fill the port's memory, and the port would refuse others. Any thread may use this class.
+ *
+ * <p>If all holders stall, a body goes on without room. The port then closes the stalled connections when it needs their
+ * memory.
  */
 final class BodyQueue {
-    private static final int SMALL_BYTES = 16 << 10;
-    private static final int WAITING_MAX = 200;
-    private static final long PATIENCE_S = 5;
+    /** The port does not count smaller bodies. */
+    static final int SMALL_BYTES = 16 << 10;
 
-    private final int totalBytes;
-    private final Semaphore bytes;
+    static final int WAITING_MAX = 200;
 
-    /** Takes half of the port's memory, since the buffer of a body grows by doubling. */
-    BodyQueue(long heapBytes) {
-        this.totalBytes = (int) Math.min(16 << 20, heapBytes / 32);
-        this.bytes = new Semaphore(totalBytes, true);
+    private static final int KIB = 1 << 10;
+    private static final long STALLED_MS = 5_000;
+    private static final int WAITS_MAX = 6;
+
+    private final int totalKib;
+    private final Shares room;
+
+    /** Takes half of the port's memory. */
+    BodyQueue(long heapBytes, String bodies) {
+        this.totalKib = (int) (Math.min(16 << 20, heapBytes / 32) / KIB);
+        this.room = new Shares(totalKib, "KiB for " + bodies);
     }
 
-    /** Waits for room, and returns the number for {@link #leave}. */
-    int enter(long announcedBytes) throws InterruptedException {
-        if (announcedBytes <= SMALL_BYTES || bytes.getQueueLength() >= WAITING_MAX) {
-            return 0;
+    /** Waits for room. Returns empty if the body goes on without any. */
+    Optional<Shares.Claim> enter(Sender sender, long bytes) throws Refusal, InterruptedException {
+        if (bytes <= SMALL_BYTES) {
+            return Optional.empty();
         }
-        int wanted = (int) Math.min(announcedBytes, totalBytes / 2);
-        return bytes.tryAcquire(wanted, PATIENCE_S, TimeUnit.SECONDS) ? wanted : 0;
+        if (room.waitingOf(sender) >= WAITING_MAX) {
+            if (room.isAlone(sender)) {
+                return Optional.empty();
+            }
+            throw room.refusalOf(sender);
+        }
+        Shares.Claim claim = room.claim(sender, (int) Math.min(Math.ceilDiv(bytes, KIB), totalKib / 2));
+        boolean isGranted = false;
+        try {
+            isGranted = await(claim, sender);
+            return isGranted ? Optional.of(claim) : Optional.empty();
+        } finally {
+            if (!isGranted) {
+                claim.close();
+            }
+        }
     }
 
-    void leave(int takenBytes) {
-        bytes.release(takenBytes);
+    /** Returns false if all holders stall. */
+    private boolean await(Shares.Claim claim, Sender sender) throws Refusal, InterruptedException {
+        for (int waits = 0; waits < WAITS_MAX; waits++) {
+            long returnsBefore = room.returns();
+            if (claim.await(STALLED_MS)) {
+                return true;
+            }
+            if (room.returns() == returnsBefore) {
+                return false;
+            }
+        }
+        throw room.refusalOf(sender);
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 
 /** Reads from the sender of an HTTP request. */
@@ -15,23 +16,33 @@ final class Browser {
         return Caller.of(exchange.remoteAddress(), exchange.headers("X-Forwarded-For"));
     }
 
-    /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
-    static Body body(HttpExchange exchange, int bytesMax, Turn turn) throws Refusal {
+    /** The sender of a request without a login. */
+    static Sender address(HttpExchange exchange) {
+        return Sender.withoutLogin(exchange.remoteAddress().getAddress().getHostAddress(), "");
+    }
+
+    /** Waits for room for the body of a request to the API, and returns it unread. Refuses one that is too large. */
+    static Body body(HttpExchange exchange, Turn turn) throws Refusal, InterruptedException {
+        int bytesMax = Body.bytesMax(exchange.uri().getRawPath());
         try {
             exchange.checkBodySize(bytesMax);
         } catch (HttpRefusal e) {
             throw new Refusal(e.status(), e.getMessage());
         }
-        return () -> readBody(exchange, bytesMax, turn);
-    }
-
-    /** Leaves the turn to others meanwhile, or a few stalled bodies would stop the console. The port counts the bytes. */
-    private static byte[] readBody(HttpExchange exchange, int bytesMax, Turn turn) throws Refusal {
-        turn.close();
-        try {
-            byte[] body = exchange.body(bytesMax);
+        // A body in chunks does not tell its size. The port's buffer for a body grows by doubling.
+        long bytes = exchange.header("Transfer-Encoding") == null ? exchange.announcedBytes() : bytesMax;
+        turn.expectBody(2 * Long.highestOneBit(Math.max(1, bytes - 1)));
+        return () -> {
+            turn.pause();
+            byte[] body = read(exchange, bytesMax);
             turn.take();
             return body;
+        };
+    }
+
+    static byte[] read(HttpExchange exchange, int bytesMax) throws Refusal {
+        try {
+            return exchange.body(bytesMax);
         } catch (HttpRefusal e) {
             throw new Refusal(e.status(), e.getMessage());
         } catch (IOException e) {

@@ -20,7 +20,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -56,14 +57,20 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Referrer-Policy", "no-referrer");
 
-    private final BodyQueue bodies = new BodyQueue(Runtime.getRuntime().maxMemory());
     private final HttpPort server;
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
     private final Optional<SaslSettings> logins;
-    private final Semaphore weights = new Semaphore(Weight.TOTAL);
+    private final Capacity capacity;
     private final LiveAnswers live;
+
+    /**
+     * A census asks the brokers hundreds of times. On a virtual thread, it would wait each time behind the requests of
+     * all users.
+     */
+    private final ExecutorService watches = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("ottla-console-watch").daemon().factory());
 
     /** Null until {@link #serve}. */
     private final AtomicReference<Serving> serving = new AtomicReference<>();
@@ -94,10 +101,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
         this.guard = new Guard(hosts);
         this.clockMs = clockMs;
         this.logins = logins;
-        this.live = new LiveAnswers(weights, clockMs);
+        this.live = new LiveAnswers(clockMs);
         // Classes for TLS are named only in this branch, so that they are not loaded without it.
         this.tls = tls.isPresent() ? Optional.of(new TlsSockets(tls.get())) : Optional.empty();
         this.server = HttpPort.bind(address, this.tls);
+        this.capacity = Capacity.of(Runtime.getRuntime().maxMemory(), server.requestsMax());
     }
 
     /**
@@ -159,36 +167,41 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Entrance> entrance = logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, clockMs));
+        Optional<Entrance> entrance =
+                logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
         serving.set(new Serving(known, own, allowed, entrance));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        int takenBytes = 0;
-        try {
-            takenBytes = exchange.method().equals("POST") ? bodies.enter(exchange.announcedBytes()) : 0;
-            respond(exchange);
+        try (Turn turn =
+                new Turn(capacity, Weight.of(exchange.method(), exchange.uri().getRawPath()))) {
+            Optional<Long> firstLine = respond(exchange, turn);
+            if (firstLine.isPresent()) {
+                live.follow(exchange, () -> api(exchange), turn, firstLine.get());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            bodies.leave(takenBytes);
         }
     }
 
-    private void respond(HttpExchange exchange) throws IOException, InterruptedException {
-        Answer answer;
-        try (Turn turn =
-                new Turn(weights, Weight.of(exchange.method(), exchange.uri().getRawPath()))) {
-            answer = answer(exchange, turn);
-            send(exchange, answer);
+    /** Returns the fingerprint of a live answer that goes on. The answer itself would stay in memory for long. */
+    private Optional<Long> respond(HttpExchange exchange, Turn turn) throws IOException, InterruptedException {
+        Answer answer = answer(exchange, turn);
+        try {
+            send(exchange, answer, turn);
+        } catch (Refusal noRoom) {
+            Answer refusal = Answer.error(noRoom.status(), noRoom.getMessage());
+            exchange.send(refusal.status(), refusal.type(), refusal.body());
+            return Optional.empty();
         }
-        if (LiveAnswers.isLive(exchange) && answer.status() == OK) {
-            live.follow(exchange, () -> api(exchange), answer.body());
-        }
+        return LiveAnswers.isLive(exchange) && answer.status() == OK
+                ? Optional.of(LiveAnswers.fingerprint(answer.body()))
+                : Optional.empty();
     }
 
-    private void send(HttpExchange exchange, Answer answer) throws IOException {
+    private void send(HttpExchange exchange, Answer answer, Turn turn)
+            throws IOException, Refusal, InterruptedException {
         RULES.forEach(exchange::setHeader);
         Answers.forbidCachingAndSniffing(exchange);
         // The page offers only the changes and pages that are switched on.
@@ -200,10 +213,18 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null) {
             Answers.askForLogin(exchange);
         }
+        turn.send(exchange, answer.body().length, () -> pass(exchange, answer));
+    }
+
+    private static void pass(HttpExchange exchange, Answer answer) throws IOException {
         if (LiveAnswers.isLive(exchange)) {
             // Without this header, an nginx proxy would hold the lines back until the answer ends.
             exchange.setHeader("X-Accel-Buffering", "no");
             exchange.beginParts(answer.status(), answer.type(), LiveAnswers.line(answer.body()), 0);
+        } else if (answer.body().length > BodyQueue.SMALL_BYTES) {
+            // Only a response in parts lets its turn wait until the client has read it.
+            exchange.setHeader("Content-Length", String.valueOf(answer.body().length));
+            exchange.beginParts(answer.status(), answer.type(), answer.body(), 0);
         } else {
             exchange.send(answer.status(), answer.type(), answer.body());
         }
@@ -211,7 +232,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private Answer answer(HttpExchange exchange, Turn turn) {
         try {
-            turn.take();
             guard.check(new Guard.Sender(
                     exchange.method(),
                     exchange.header("Host"),
@@ -219,25 +239,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     exchange.header("Sec-Fetch-Site"),
                     exchange.header("Sec-Fetch-Mode"),
                     exchange.header(Guard.OWN_HEADER)));
-            String path = exchange.uri().getRawPath();
-            if (logins.isPresent() && !PageFile.isPublic(path, exchange.header("Accept"))) {
-                if (path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
-                    return Answer.json(
-                            OK, entrance().logIn(exchange, Browser.body(exchange, Entrance.LOGIN_BYTES_MAX, turn)));
-                }
-                if (path.equals(Entrance.LOGOUT)) {
-                    return Answer.json(OK, entrance().logOut(exchange));
-                }
-                Api unused = api(exchange);
-            }
-            if (LiveAnswers.isLive(exchange)) {
-                return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
-            }
-            if (path.startsWith(API)) {
-                return Answer.json(OK, ask(exchange, path.substring(API.length()), turn));
-            }
-            PageFile file = PageFile.read(exchange.method(), path);
-            return new Answer(OK, file.type(), file.content());
+            return route(exchange, turn);
         } catch (Refusal e) {
             return Answer.error(e.status(), e.getMessage());
         } catch (InterruptedException e) {
@@ -254,12 +256,42 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
     }
 
+    private Answer route(HttpExchange exchange, Turn turn) throws Exception {
+        String path = exchange.uri().getRawPath();
+        boolean needsLogin = logins.isPresent() && !PageFile.isPublic(path, exchange.header("Accept"));
+        if (needsLogin && path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
+            return Answer.json(OK, entrance().logIn(exchange));
+        }
+        if (needsLogin && path.equals(Entrance.LOGOUT)) {
+            return Answer.json(OK, entrance().logOut(exchange));
+        }
+        turn.belongTo(needsLogin ? entrance().userOf(exchange) : Browser.address(exchange));
+        if (LiveAnswers.isLive(exchange)) {
+            turn.take();
+            return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
+        }
+        if (path.startsWith(API)) {
+            return Answer.json(OK, ask(exchange, path.substring(API.length()), turn));
+        }
+        if (needsLogin) {
+            turn.take();
+            Api unused = api(exchange);
+        }
+        // A file costs so little that it needs no turn. So the form loads during a flood of wrong passwords.
+        PageFile file = PageFile.read(exchange.method(), path);
+        return new Answer(OK, file.type(), file.content());
+    }
+
     private byte[] ask(HttpExchange exchange, String path, Turn turn) throws Exception {
         String query = exchange.uri().getRawQuery();
         return switch (exchange.method()) {
-            case "GET", "HEAD" -> api(exchange).get(path, query);
+            case "GET", "HEAD" -> {
+                turn.take();
+                yield api(exchange).get(path, query);
+            }
             case "POST" -> {
-                Body body = Browser.body(exchange, Body.bytesMax(exchange.uri().getRawPath()), turn);
+                Body body = Browser.body(exchange, turn);
+                turn.take();
                 yield api(exchange).post(path, query, body, Browser.caller(exchange));
             }
             default -> throw new Refusal(405, "only GET and POST are answered");
@@ -279,7 +311,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api newApi(ClusterClient.Home home) {
-        return new Api(home, serving.get().own(), serving.get().writes(), server.threads(), clockMs);
+        return new Api(home, serving.get().own(), serving.get().writes(), watches, clockMs);
     }
 
     private Serving serving() throws Refusal {
@@ -298,5 +330,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        watches.shutdownNow();
     }
 }

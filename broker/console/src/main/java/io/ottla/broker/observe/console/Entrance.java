@@ -1,12 +1,12 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.net.http.HttpExchange;
-import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.session.SessionCookie;
 import io.ottla.broker.observe.console.session.Sessions;
 import io.ottla.broker.observe.console.session.Sessions.Session;
+import io.ottla.broker.observe.console.share.Shares;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.observe.web.secure.Users;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -14,6 +14,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,9 +35,12 @@ final class Entrance {
     static final String LOGOUT = "/logout";
 
     /** Limits what a session keeps. */
-    static final int LOGIN_BYTES_MAX = 4 << 10;
+    private static final int LOGIN_BYTES_MAX = 4 << 10;
 
     private static final int USERS_MAX = 20;
+
+    /** A check by SCRAM computes for milliseconds, and the broker delays each refusal. */
+    private static final int CHECKS_MAX = 8;
 
     /** After this time without a request, only sessions have a user's password. */
     private static final long UNUSED_MS = 60_000;
@@ -51,6 +55,14 @@ final class Entrance {
 
     private final Users<Api> users;
     private final Sessions sessions;
+
+    /**
+     * For requests whose passwords are not known yet, by address. They hold nothing of the {@link Capacity}, so wrong
+     * passwords cannot keep it from users.
+     */
+    private final Shares strangers;
+
+    private final Shares checks = new Shares(CHECKS_MAX, "turns to check passwords");
 
     /** Logs in to the broker, and makes the APIs of users. */
     private record UserApis(ClusterClient.Home home, Function<ClusterClient.Home, Api> apis)
@@ -72,13 +84,23 @@ final class Entrance {
         }
     }
 
-    /** @param apis makes the API of a user */
+    @FunctionalInterface
+    private interface Check {
+        Optional<Api> run() throws IOException, Users.TooManyUsersException;
+    }
+
+    /**
+     * @param apis makes the API of a user
+     * @param requestsMax the port's limit
+     */
     Entrance(
             SaslSettings logins,
             Supplier<SecurityImage> security,
             ClusterClient.Home home,
             Function<ClusterClient.Home, Api> apis,
+            int requestsMax,
             LongSupplier clockMs) {
+        this.strangers = new Shares(requestsMax / 4, "places for logins");
         this.users = new Users<>(new PasswordLogins(logins, security), new UserApis(home, apis), clockMs, USERS_MAX);
         this.sessions = new Sessions(security, clockMs);
     }
@@ -87,38 +109,71 @@ final class Entrance {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The session comes first, since a proxy may send a login of its own by HTTP Basic. */
+    /** Returns the user of a request. Only a password that is new to the console is checked here. */
+    Sender userOf(HttpExchange exchange) throws Refusal, IOException {
+        Optional<Session> session = sessionOf(exchange);
+        String authorization = exchange.header("Authorization");
+        Optional<String> name = session.map(Session::user).or(() -> users.nameIfKnown(authorization));
+        if (name.isEmpty()) {
+            checkStranger(exchange, () -> users.find(authorization));
+            name = users.nameIfKnown(authorization);
+        }
+        return Sender.ofUser("User:" + name.orElseThrow(Refusal::wrongLogin));
+    }
+
+    /** Checks the password again if that is due. */
     Api apiOf(HttpExchange exchange) throws Refusal, IOException {
+        Optional<Session> session = sessionOf(exchange);
+        String authorization = session.map(Session::authorization).orElse(exchange.header("Authorization"));
+        Optional<Api> api = run(() -> users.find(authorization));
+        if (api.isEmpty()) {
+            session.ifPresent(sessions::end);
+        }
+        return api.orElseThrow(Refusal::wrongLogin);
+    }
+
+    /**
+     * Returns empty for a request with HTTP Basic alone. The session comes first, since a proxy may send a login of its
+     * own in that way.
+     */
+    private Optional<Session> sessionOf(HttpExchange exchange) throws Refusal {
         Optional<Session> session = sessionsOf(exchange).stream().findFirst();
         if (session.isEmpty() && !hasBasic(exchange)) {
             throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }
-        try {
-            Optional<Api> api =
-                    users.find(session.map(Session::authorization).orElse(exchange.header("Authorization")));
-            if (api.isEmpty()) {
-                session.ifPresent(sessions::end);
+        return session;
+    }
+
+    private void checkStranger(HttpExchange exchange, Check check) throws Refusal, IOException {
+        Sender address = Browser.address(exchange);
+        try (Shares.Claim place = strangers.take(address, 1, 0);
+                Shares.Claim turn = checks.take(address, 1, Turn.PATIENCE_MS)) {
+            if (run(check).isEmpty()) {
+                throw Refusal.wrongLogin();
             }
-            return api.orElseThrow(Refusal::wrongLogin);
+        }
+    }
+
+    private static Optional<Api> run(Check check) throws Refusal, IOException {
+        try {
+            return check.run();
         } catch (Users.TooManyUsersException e) {
-            throw tooManyUsers();
+            throw Refusal.unavailable(
+                    "too many others use the console, whose limit is " + USERS_MAX + " users: try again");
         }
     }
 
     /** Begins a session for the name and password of the form. */
-    byte[] logIn(HttpExchange exchange, Body body) throws Refusal, IOException {
-        Fields form = Fields.of(body);
+    byte[] logIn(HttpExchange exchange) throws Refusal, IOException {
+        Fields form = Fields.of(() -> Browser.read(exchange, LOGIN_BYTES_MAX));
         form.allow("name", "password");
         String name = form.text("name");
-        Session session = sessions.prepare(name, basic(name, form.text("password")));
-        try {
-            // With a colon, the broker would check another name than the session has.
-            if (name.contains(":") || users.logIn(session.authorization()).isEmpty()) {
-                throw Refusal.wrongLogin();
-            }
-        } catch (Users.TooManyUsersException e) {
-            throw tooManyUsers();
+        if (name.contains(":")) {
+            // The broker would check another name than the session has.
+            throw Refusal.wrongLogin();
         }
+        Session session = sessions.prepare(name, basic(name, form.text("password")));
+        checkStranger(exchange, () -> users.logIn(session.authorization()));
         sessionsOf(exchange).forEach(sessions::end);
         sessions.begin(session);
         exchange.setHeader("Set-Cookie", cookieFor(exchange).with(session.token()));
@@ -169,10 +224,5 @@ final class Entrance {
         return SessionCookie.of(
                 exchange.header("Origin"),
                 new SessionCookie(exchange.localAddress().getPort(), isSecure));
-    }
-
-    private static Refusal tooManyUsers() {
-        return Refusal.unavailable(
-                "too many others use the console, whose limit is " + USERS_MAX + " users: try again");
     }
 }

@@ -62,7 +62,11 @@ final class LagTrends {
         Map<String, Long> nextDrifts = new HashMap<>();
         Map<Reader, Progress> next = new HashMap<>();
         for (Snapshot.Group group : groups) {
-            nextDrifts.put(group.name(), drifts.getOrDefault(group.name(), 0L) + advance(group, next));
+            long drift = drifts.getOrDefault(group.name(), 0L) + advance(group, next);
+            // The windows keep many readings, and most groups of a large cluster stand still.
+            if (drift != 0) {
+                nextDrifts.put(group.name(), drift);
+            }
         }
         recent.add(atMs, nextDrifts);
         longer.add(atMs, nextDrifts);
@@ -105,12 +109,12 @@ final class LagTrends {
             }
         }
         String name = group.name();
-        if (swing == 0 || Math.abs(recent.change(name)) > swing) {
-            return recent.perSecond(name);
+        if (swing == 0 || Math.abs(recent.sparseChange(name)) > swing) {
+            return recent.sparsePerSecond(name);
         }
         // A group that has just caught up is steady, although its lag was higher a minute ago.
-        if (group.lag().orElse(0) > swing && Math.abs(longer.change(name)) > swing) {
-            return longer.perSecond(name);
+        if (group.lag().orElse(0) > swing && Math.abs(longer.sparseChange(name)) > swing) {
+            return longer.sparsePerSecond(name);
         }
         return swing > COMMIT_MARGIN * usualSwing ? Double.NaN : 0;
     }

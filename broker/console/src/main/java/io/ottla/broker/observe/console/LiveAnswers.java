@@ -5,8 +5,8 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,16 +26,9 @@ final class LiveAnswers {
      */
     private static final long LIVE_MS = 15_000;
 
-    /** The most live answers at a time. Further ones end after the first line. */
-    private static final int LIVE_MAX = 500;
-
-    private final Semaphore places = new Semaphore(LIVE_MAX);
-    private final Semaphore weights;
     private final LongSupplier clockMs;
 
-    /** @param weights limits the requests in progress */
-    LiveAnswers(Semaphore weights, LongSupplier clockMs) {
-        this.weights = weights;
+    LiveAnswers(LongSupplier clockMs) {
         this.clockMs = clockMs;
     }
 
@@ -58,32 +51,28 @@ final class LiveAnswers {
         return get(exchange, api);
     }
 
-    /** Sends the further lines. Calls {@code api} for each, since the user's login may end. */
-    void follow(HttpExchange exchange, Callable<Api> api, byte[] first) throws InterruptedException {
-        if (places.tryAcquire()) {
-            try {
-                sendChanges(exchange, api, first);
-            } finally {
-                places.release();
-            }
-        }
+    /** Each open page needs one each second, so it is cheap. If two are equal by chance, a page misses one change. */
+    static long fingerprint(byte[] json) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(json);
+        return ((long) json.length << Integer.SIZE) | checksum.getValue();
     }
 
     /**
-     * Sends the JSON again whenever it changes. Returns after an error. The page then asks again, and gets the error as
-     * an answer.
+     * Sends the JSON again whenever it changes. Returns at once if the sender gets no place, and after an error. The
+     * page then asks again, and gets the error as an answer.
+     *
+     * @param api called for each line, since the user's login may end
+     * @param first the fingerprint of the first line
      */
-    private void sendChanges(HttpExchange exchange, Callable<Api> api, byte[] first) throws InterruptedException {
+    void follow(HttpExchange exchange, Callable<Api> api, Turn turn, long first) throws InterruptedException {
         long endMs = clockMs.getAsLong() + LIVE_MS;
-        byte[] sent = first;
+        long sent = first;
         try {
+            turn.beginStream();
             while (clockMs.getAsLong() < endMs) {
                 api.call().awaitNext();
-                byte[] next = renewed(exchange, api);
-                if (!Arrays.equals(next, sent)) {
-                    exchange.sendPart(line(next));
-                    sent = next;
-                }
+                sent = renew(exchange, api, turn, sent);
             }
         } catch (InterruptedException e) {
             throw e;
@@ -92,12 +81,16 @@ final class LiveAnswers {
         }
     }
 
-    /** Returns the present answer for an open page. The call counts as a request in progress. */
-    private byte[] renewed(HttpExchange exchange, Callable<Api> api) throws Exception {
-        try (Turn turn = new Turn(weights, Weight.PAGE)) {
-            turn.take();
-            return get(exchange, api);
+    /** Sends the present JSON if it has another fingerprint than {@code sent}, and returns its fingerprint. */
+    private static long renew(HttpExchange exchange, Callable<Api> api, Turn turn, long sent) throws Exception {
+        turn.take();
+        byte[] json = get(exchange, api);
+        long present = fingerprint(json);
+        if (present != sent) {
+            turn.send(exchange, json.length, () -> exchange.sendPart(line(json)));
         }
+        turn.pause();
+        return present;
     }
 
     private static byte[] get(HttpExchange exchange, Callable<Api> api) throws Exception {

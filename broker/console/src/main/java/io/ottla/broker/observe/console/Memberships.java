@@ -29,7 +29,7 @@ final class Memberships {
             }
             Map<String, String> members = new TreeMap<>();
             group.members().forEach(member -> members.put(member.id(), member.clientId()));
-            now.put(group.name(), members);
+            now.put(group.name(), members.isEmpty() ? Map.of() : members);
             Map<String, String> earlier = before.get(group.name());
             if (earlier != null && !earlier.keySet().equals(members.keySet())) {
                 changes.put(group.name(), change(earlier, members) + " at " + time(nowMs));

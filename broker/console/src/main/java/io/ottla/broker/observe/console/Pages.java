@@ -113,7 +113,7 @@ final class Pages {
                 .sorted(order(query.text("sort")))
                 .toList();
         int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
-        Map<String, List<Reader>> readers = readers(snapshot);
+        Map<String, Leading<Reader>> readers = readers(snapshot, found.subList(0, rows));
         boolean areAllKnown = snapshot.hasReaders();
         return putGroupsMissing(new JsonObject(), snapshot)
                 .put("time", snapshot.takenAtMs())
@@ -121,7 +121,7 @@ final class Pages {
                 .put(
                         "topics",
                         found.subList(0, rows),
-                        topic -> putReaders(topic(topic), readers.getOrDefault(topic.name(), List.of()), areAllKnown)
+                        topic -> putReaders(topic(topic), readers.get(topic.name()), areAllKnown)
                                 .put("tiered", isTiered.test(topic.name())));
     }
 
@@ -152,34 +152,40 @@ final class Pages {
     }
 
     /** A group that reads a topic, with its positions in that topic. */
-    private record Reader(Snapshot.Group group, List<Position> positions) {
-        OptionalLong lag() {
-            return Position.lag(positions);
-        }
-    }
+    private record Reader(Snapshot.Group group, List<Position> positions) {}
 
-    /** For each topic, the groups that have committed offsets. The group with the largest lag comes first. */
-    private static Map<String, List<Reader>> readers(Snapshot snapshot) {
-        Map<String, List<Reader>> readers = new HashMap<>();
+    /** For each of these topics, the groups that have committed offsets, by their lag. */
+    private static Map<String, Leading<Reader>> readers(Snapshot snapshot, List<Snapshot.Topic> topics) {
+        Map<String, Leading<Reader>> readers = new HashMap<>();
+        topics.forEach(topic -> readers.put(topic.name(), new Leading<>(READERS_MAX)));
         for (Snapshot.Group group : snapshot.groups().values()) {
-            Map<String, List<Position>> byTopic = group.positions().stream()
-                    .collect(Collectors.groupingBy(
-                            position -> position.partition().topic()));
-            byTopic.forEach((topic, positions) ->
-                    readers.computeIfAbsent(topic, unused -> new ArrayList<>()).add(new Reader(group, positions)));
+            Map<String, List<Position>> byTopic = new HashMap<>();
+            for (Position position : group.positions()) {
+                if (readers.containsKey(position.partition().topic())) {
+                    byTopic.computeIfAbsent(position.partition().topic(), unused -> new ArrayList<>())
+                            .add(position);
+                }
+            }
+            byTopic.forEach(
+                    (topic, positions) -> readers.get(topic).add(new Reader(group, positions), knownLag(positions)));
         }
-        readers.values()
-                .forEach(ofTopic -> ofTopic.sort(
-                        Comparator.comparingLong((Reader reader) -> reader.lag().orElse(0))
-                                .reversed()));
         return readers;
     }
 
-    private static JsonObject putReaders(JsonObject json, List<Reader> readers, boolean areAllKnown) {
+    /** Runs for each group of the cluster, so it makes no objects. */
+    private static long knownLag(List<Position> positions) {
+        long lag = 0;
+        for (Position position : positions) {
+            lag += position.lag().orElse(0);
+        }
+        return lag;
+    }
+
+    private static JsonObject putReaders(JsonObject json, Leading<Reader> readers, boolean areAllKnown) {
         // Groups that the user may not see may read the topic, too.
-        boolean isKnown = areAllKnown || !readers.isEmpty();
-        return json.put("readers", readers.subList(0, Math.min(readers.size(), READERS_MAX)), Pages::reader)
-                .putKnown("readerCount", isKnown ? readers.size() : -1);
+        boolean isKnown = areAllKnown || readers.count() > 0;
+        return json.put("readers", readers.rows(), Pages::reader)
+                .putKnown("readerCount", isKnown ? readers.count() : -1);
     }
 
     private static JsonObject reader(Reader reader) {
@@ -216,7 +222,7 @@ final class Pages {
         if (topic == null) {
             throw Refusal.notFound("there is no topic " + name);
         }
-        List<Reader> readers = readers(view.snapshot()).getOrDefault(name, List.of());
+        Leading<Reader> readers = readers(view.snapshot(), List.of(topic)).get(name);
         return putReaders(
                         putGroupsMissing(topic(topic), view.snapshot()),
                         readers,
@@ -240,18 +246,16 @@ final class Pages {
     static JsonObject groups(View view, Query query) throws Refusal {
         Snapshot snapshot = view.snapshot();
         String find = query.text("find").toLowerCase(Locale.ROOT);
-        List<Snapshot.Group> found = snapshot.groups().values().stream()
-                .filter(group -> group.name().toLowerCase(Locale.ROOT).contains(find))
-                .sorted(Comparator.comparingLong(
-                                (Snapshot.Group group) -> group.lag().orElse(0))
-                        .reversed()
-                        .thenComparing(Snapshot.Group::name))
-                .toList();
-        int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
+        Leading<Snapshot.Group> found = new Leading<>(query.number("limit", ROWS, ROWS_MAX));
+        for (Snapshot.Group group : snapshot.groups().values()) {
+            if (group.name().toLowerCase(Locale.ROOT).contains(find)) {
+                found.add(group, knownLag(group.positions()));
+            }
+        }
         return putGroupsMissing(new JsonObject(), snapshot)
                 .put("time", snapshot.takenAtMs())
-                .put("found", found.size())
-                .put("groups", found.subList(0, rows), group -> group(group, snapshot.sight()));
+                .put("found", found.count())
+                .put("groups", found.rows(), group -> group(group, snapshot.sight()));
     }
 
     private static JsonObject group(Snapshot.Group group, Snapshot.Sight sight) {

@@ -38,11 +38,26 @@ final class RateWindow<K> {
 
     /** The average change per second. It is NaN until there are two readings, and 0 if one of them lacks the value. */
     double perSecond(K key) {
+        return rateOf(readings.isEmpty() ? 0 : change(key));
+    }
+
+    private double rateOf(long change) {
         if (readings.size() < 2) {
             return Double.NaN;
         }
         long spanMs = readings.getLast().atMs - readings.getFirst().atMs;
-        return spanMs <= 0 ? 0 : change(key) * MS_PER_S / spanMs;
+        return spanMs <= 0 ? 0 : change * MS_PER_S / spanMs;
+    }
+
+    /** Like {@link #perSecond}, for readings that leave out each value of 0. */
+    double sparsePerSecond(K key) {
+        return rateOf(sparseChange(key));
+    }
+
+    /** Like {@link #change}, for readings that leave out each value of 0. */
+    long sparseChange(K key) {
+        return readings.getLast().values.getOrDefault(key, 0L)
+                - readings.getFirst().values.getOrDefault(key, 0L);
     }
 
     /** The change from the first reading of the window to the last; 0 if one of them lacks the value. */

@@ -20,7 +20,7 @@
  * <p><b>Threads.</b> The console reads only the metrics, {@code Findings}, {@code Deliveries} and the schemas directly.
  * For all other facts, it connects to the
  * brokers' listeners like any client. So the limits and quotas of clients apply to the console. Answers are decoded on
- * the console's own threads: one virtual thread for each HTTP request, and one for {@code Watch}.
+ * the console's own threads: one virtual thread for each HTTP request, and a platform thread for each {@code Watch}.
  *
  * <p><b>Access.</b> The console uses one listener for clients, and takes on its TLS and its logins. It asks the brokers
  * as the user who asks the console. So the brokers decide what the user may see, and the console has no rules of its
@@ -34,6 +34,8 @@
  * second for the end offsets of topics whose pages are open. A page is rendered once for each snapshot. Viewers of the
  * same messages share one answer, too. Ten seconds after the last request, {@code Watch} ends and closes its
  * connections. Only a request for the start page leads to a survey.
+ *
+ * <p><b>Shares.</b> Each request has a {@code Turn}, which holds its sender's part of the {@code Capacity}.
  *
  * <p><b>Live answers.</b> An HTTP request costs the broker more than rendering a page. So an open page does not send a
  * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.LiveAnswers} keeps an answer open for

@@ -149,15 +149,16 @@ public final class HttpExchange {
     }
 
     /**
-     * Begins a response of unknown length, which ends when the handler returns.
+     * Begins a response that ends when the handler returns. Its length is unknown unless a header has been set for it.
      *
      * @param bytesKept the memory that the handler keeps for later parts. It counts against the port's limit
      */
     public void beginParts(int status, String type, byte[] first, long bytesKept) throws IOException {
         setHeader("Content-Type", type);
-        if (request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+        boolean hasLength = responseHeaders.contains("Content-Length");
+        if (!hasLength && request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
             setHeader("Connection", "close");
-        } else if (!isHead()) {
+        } else if (!hasLength && !isHead()) {
             setHeader("Transfer-Encoding", "chunked");
         }
         isInParts = true;

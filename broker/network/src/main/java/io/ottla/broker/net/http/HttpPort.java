@@ -137,6 +137,11 @@ public final class HttpPort implements AutoCloseable {
         return address;
     }
 
+    /** The most requests that the port lets its handler work on at once. */
+    public int requestsMax() {
+        return occupancy.limits().handledMax(false);
+    }
+
     /** The threads of the requests. Closing the port interrupts all their tasks. */
     public ExecutorService threads() {
         return threads;

@@ -9,7 +9,7 @@ public enum Weight {
     /** Messages, the texts of schemas and the bodies of POSTs, may take some tens of megabytes. */
     LARGE(10),
 
-    /** More than half of the total, so that one search for hot keys, or one step through a whole topic, runs at a time. */
+    /** A search for hot keys, or a step through a whole topic. Only one runs at a time. */
     SEARCH(Weight.TOTAL / 2 + 1);
 
     /** The highest sum of the requests in progress. */

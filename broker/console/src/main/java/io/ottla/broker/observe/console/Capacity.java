@@ -1,0 +1,28 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.observe.console.request.Weight;
+import io.ottla.broker.observe.console.share.Shares;
+
+/**
+ * All that the console divides among its senders. A request that needs several waits for them in the order of the
+ * fields here, so no two requests wait for each other.
+ *
+ * @param places for requests that wait or run, and for live answers. Nobody waits for a place
+ * @param searches keeps waiting searches out of {@code turns}, where they would hold up other users' pages
+ * @param turns the units of {@link Weight}
+ * @param streams for live answers that stay open
+ */
+record Capacity(BodyQueue bodies, Shares places, Shares searches, Shares turns, BodyQueue responses, Shares streams) {
+    private static final int STREAMS_MAX = 500;
+
+    /** @param requestsMax the port's limit. With their reserve, the places stay below it */
+    static Capacity of(long heapBytes, int requestsMax) {
+        return new Capacity(
+                new BodyQueue(heapBytes, "bodies of requests"),
+                new Shares(requestsMax * 7 / 9, "places for requests"),
+                new Shares(1, "search"),
+                new Shares(Weight.TOTAL, "turns"),
+                new BodyQueue(heapBytes, "responses"),
+                new Shares(Math.min(STREAMS_MAX, requestsMax * 5 / 9), "places for live answers"));
+    }
+}
