@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -44,10 +45,8 @@ class OauthListenerTest {
     private static final int METADATA = 12;
     private static final long HOUR = 3_600_000;
 
-    /**
-     * True once the server returns the keys. This is after the broker's start, so the first login has to wait for them.
-     */
-    private static volatile boolean isPublished;
+    /** The issuer holds its first answer back until a login has been sent. */
+    private static final CompletableFuture<Void> PUBLISHED = new CompletableFuture<>();
 
     private static TestIssuer issuer;
     private static HttpServer keys;
@@ -59,7 +58,8 @@ class OauthListenerTest {
         keys = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         keys.createContext("/keys", exchange -> {
             byte[] set = issuer.keySet().getBytes(UTF_8);
-            exchange.sendResponseHeaders(isPublished ? 200 : 503, set.length);
+            PUBLISHED.join();
+            exchange.sendResponseHeaders(200, set.length);
             exchange.getResponseBody().write(set);
             exchange.close();
         });
@@ -76,12 +76,12 @@ class OauthListenerTest {
                 .set("sasl.oauthbearer.expected.issuer", TestIssuer.NAME)
                 .set("sasl.oauthbearer.expected.audience", TestIssuer.AUDIENCE)
                 .build());
-        isPublished = true;
         try (FrameClient client = connect()) {
             client.send(handshake(1));
             client.read();
             client.send(authenticate(2, message(token("first", HOUR))));
             client.send(metadata(3));
+            PUBLISHED.complete(null);
             assertThat(answer(client, 2).errorCode())
                     .as("a login that waits for the first keys")
                     .isZero();
@@ -93,6 +93,7 @@ class OauthListenerTest {
 
     @AfterAll
     static void stop() {
+        PUBLISHED.complete(null);
         if (broker != null) {
             broker.close();
         }
