@@ -7,7 +7,9 @@ import io.ottla.controller.access.AclFilter;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,5 +98,32 @@ class AclCommandsTest {
         assertThat(removed.get(1)).isEqualTo(removed.get(0));
         assertThat(removed.get(2)).containsExactly(topic("*"));
         assertThat(stored()).containsExactlyInAnyOrder(topic("ord"), group);
+    }
+
+    @Test
+    void manyFiltersWithExactNamesAreCheapAndOthersAreLimited() {
+        int count = 3_000;
+        create(IntStream.range(0, count).mapToObj(index -> topic("t" + index)).toArray(Acl[]::new));
+
+        assertThat(cluster.refuse(new DeleteAcls(Collections.nCopies(count, affecting("t1"))))
+                        .message())
+                .contains("9000000 comparisons", "Send fewer filters");
+        List<List<Acl>> removed = cluster.accept(new DeleteAcls(IntStream.range(0, count)
+                .mapToObj(index -> new AclFilter(
+                        AclFilter.ANY, "t" + index, Acl.LITERAL, "User:a", null, AclFilter.ANY, AclFilter.ANY))
+                .toList()));
+
+        assertThat(removed.get(7)).containsExactly(topic("t7"));
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void filtersThatOverlapCannotMakeTheReplyGrowWithoutLimit() {
+        create(IntStream.range(0, 100).mapToObj(index -> topic("t" + index)).toArray(Acl[]::new));
+        AclFilter any = new AclFilter(AclFilter.ANY, null, AclFilter.ANY, null, null, AclFilter.ANY, AclFilter.ANY);
+
+        assertThat(cluster.refuse(new DeleteAcls(Collections.nCopies(DeleteAcls.MATCHES_MAX / 100 + 1, any))))
+                .isEqualTo(Decision.TOO_MANY_RECORDS);
+        assertThat(stored()).hasSize(100);
     }
 }
