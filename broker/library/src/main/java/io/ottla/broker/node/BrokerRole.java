@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
@@ -182,7 +183,7 @@ final class BrokerRole {
         if (provision.isPresent()) {
             provision.get().askThrough(handlers.table(Optional.empty()));
         }
-        return handlers.table(cluster.link());
+        return handlers.table(cluster.link()).chargedBy(new ResponseCosts(cluster.controller()::image, node.budget()));
     }
 
     /** Empty if no other node can join this one. Called after {@link #serve}. */

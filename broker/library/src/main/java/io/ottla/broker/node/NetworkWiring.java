@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -106,7 +107,11 @@ final class NetworkWiring implements BrokerPart {
 
     @Override
     public List<Sign> signs() {
-        return server.crowds().stream().map(Signs::of).toList();
+        List<Sign> signs = new ArrayList<>();
+        server.crowds().forEach(crowd -> signs.add(Signs.of(crowd)));
+        server.largestHolder()
+                .ifPresent(sender -> signs.add(Sign.ofBroker(Sign.Type.REQUESTS_WAIT, 1, sender.toString())));
+        return signs;
     }
 
     void refuseRequests(Optional<String> reason) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.config.PortWatchSettings;
 import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.Settings;
@@ -40,6 +41,7 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,6 +91,8 @@ final class QuorumEndpoint implements AutoCloseable {
     /** Tells this process from a copy of the node. */
     private final long process;
 
+    private final StateBudget budget;
+
     private final Consumer<BrokerStartException> onFailure;
 
     private InboundRequests inbound;
@@ -117,6 +121,7 @@ final class QuorumEndpoint implements AutoCloseable {
             throws IOException {
         this.settings = node.settings();
         this.mutations = node.mutations();
+        this.budget = node.budget();
         this.plugins = plugins;
         this.process = node.random().nextLong();
         this.onFailure = node::fail;
@@ -227,7 +232,8 @@ final class QuorumEndpoint implements AutoCloseable {
     void serve(Controller opened) {
         controller = opened;
         server.serve(
-                ControllerHandlers.table(settings, opened, inbound, mutations, process),
+                ControllerHandlers.table(settings, opened, inbound, mutations, process)
+                        .chargedBy(new ResponseCosts(opened::image, budget)),
                 Authorizers.of(settings, opened, plugins),
                 RequestQuota.NONE);
         server.accept();

@@ -7,6 +7,7 @@ import io.ottla.broker.net.Pipeline;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.share.Claim;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
@@ -145,6 +146,7 @@ public final class Dispatcher implements RequestHandler {
     private <Q extends ApiMessage, R extends ApiMessage> void handle(
             Exchange exchange, ApiHandler<Q, R> handler, RequestHeader header, WireReader bytes) {
         RequestContext context = context(exchange, handler.key(), header);
+        exchange.noteClientId(context.clientId());
         if (authorizer.waitsLater(handler.key())) {
             exchange.holdNext();
         }
@@ -174,23 +176,37 @@ public final class Dispatcher implements RequestHandler {
             readElsewhere(exchange, () -> refuseOversized(exchange, handler, context, e));
             return;
         }
+        long responseBytes = handlers.cost().bytesOf(handler.key(), context.apiVersion(), request);
+        long heapBytes = Math.min(heap.bytesMax(), bytes.cost() + responseBytes);
+        if (RequestHeap.counts(heapBytes)) {
+            Optional<Claim> held = heap.limit().take(exchange.sender(), heapBytes);
+            if (held.isEmpty()) {
+                awaitHeap(exchange, heapBytes, () -> readAgain(exchange, handler, context));
+                return;
+            }
+            exchange.keep(held.get());
+        }
         if (!bytes.sharesInput()) {
             exchange.releaseFrame();
         }
-        long heapBytes = bytes.cost();
-        if (!heap.counts(heapBytes)) {
-            admit(exchange, handler, context, request, begunNs);
-        } else if (heap.take(heapBytes)) {
-            exchange.whenAnswered(() -> heap.giveBack(heapBytes));
-            admit(exchange, handler, context, request, begunNs);
+        if (RequestHeap.isSlow(bytes.cost(), responseBytes)) {
+            exchange.offload(() -> admit(exchange, handler, context, request, System.nanoTime()));
         } else {
-            // Waiting for memory would block the I/O loop.
-            exchange.offload(() -> {
-                if (awaitHeap(exchange, heapBytes, reply(exchange, handler, context, request))) {
-                    admit(exchange, handler, context, request, System.nanoTime());
-                }
-            });
+            admit(exchange, handler, context, request, begunNs);
         }
+    }
+
+    /** A request that waits keeps only its frame. Its decoded form would take heap that is not counted. */
+    private <Q extends ApiMessage, R extends ApiMessage> void readAgain(
+            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context) {
+        long begunNs = System.nanoTime();
+        WireReader bytes = new WireReader(exchange.bytes(), heap.bytesMax(), elementCosts.get(handler.key()));
+        RequestHeader.read(bytes, HeaderVersions.request(handler.key(), context.apiVersion()));
+        Q request = handler.read(bytes, context.apiVersion());
+        if (!bytes.sharesInput()) {
+            exchange.releaseFrame();
+        }
+        admit(exchange, handler, context, request, begunNs);
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> Reply<Q, R> reply(
@@ -215,14 +231,14 @@ public final class Dispatcher implements RequestHandler {
         });
     }
 
-    /** Takes heap until the request is answered. If none gets free in time, closes the connection and returns false. */
-    private boolean awaitHeap(Exchange exchange, long heapBytes, Reply<?, ?> reply) {
-        if (!heap.await(heapBytes)) {
-            reply.closeConnection("other requests take the memory that its request needs. All " + heap.describeLimit());
-            return false;
-        }
-        exchange.whenAnswered(() -> heap.giveBack(heapBytes));
-        return true;
+    /** If no heap gets free in time, the connection is closed, after which all clients repeat their requests. */
+    private void awaitHeap(Exchange exchange, long heapBytes, Runnable work) {
+        exchange.awaitHeap(
+                heap.limit(),
+                heapBytes,
+                work,
+                () -> exchange.answer(new Answer.Close(
+                        "other requests take the memory that its request needs. All " + heap.describeLimit())));
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> void refuseOversized(
@@ -238,10 +254,12 @@ public final class Dispatcher implements RequestHandler {
             exchange.answer(new Answer.Close("even the refusal of its request would exceed the limit"));
             return;
         }
-        Reply<Q, R> reply = reply(exchange, handler, context, refused.get().request());
-        if (awaitHeap(exchange, refused.get().heapBytes(), reply)) {
-            reply.refuse(ErrorCode.POLICY_VIOLATION);
-        }
+        awaitHeap(exchange, refused.get().heapBytes(), () -> {
+            Q request = RefusedRequest.read(handler, context, exchange.bytes(), heap.bytesMax())
+                    .orElseThrow()
+                    .request();
+            reply(exchange, handler, context, request).refuse(ErrorCode.POLICY_VIOLATION);
+        });
     }
 
     /**

@@ -28,6 +28,11 @@ public interface ForwardingResponder<R> extends Responder<R> {
     }
 
     @Override
+    default void whenHeapIsNeeded(Runnable action) {
+        client().whenHeapIsNeeded(action);
+    }
+
+    @Override
     default void dismissClient() {
         client().dismissClient();
     }

@@ -10,14 +10,16 @@ import java.util.Map;
 public final class HandlerTable {
     private final Map<ApiKey, ApiHandler<?, ?>> byKey = new EnumMap<>(ApiKey.class);
     private final HandlerCall call;
+    private final ResponseCost cost;
 
     /** @throws IllegalArgumentException when two handlers claim the same API */
     public HandlerTable(List<? extends ApiHandler<?, ?>> handlers) {
-        this(handlers, PermittedCall::handle);
+        this(handlers, PermittedCall::handle, ResponseCost.NONE);
     }
 
-    private HandlerTable(Collection<? extends ApiHandler<?, ?>> handlers, HandlerCall call) {
+    private HandlerTable(Collection<? extends ApiHandler<?, ?>> handlers, HandlerCall call, ResponseCost cost) {
         this.call = call;
+        this.cost = cost;
         for (ApiHandler<?, ?> handler : handlers) {
             if (byKey.putIfAbsent(handler.key(), handler) != null) {
                 throw new IllegalArgumentException("two handlers for " + handler.key());
@@ -27,11 +29,20 @@ public final class HandlerTable {
 
     /** The same handlers, which get their requests through {@code other}. */
     public HandlerTable calledBy(HandlerCall other) {
-        return new HandlerTable(byKey.values(), other);
+        return new HandlerTable(byKey.values(), other, cost);
+    }
+
+    /** The same handlers, whose requests are charged for their responses. */
+    public HandlerTable chargedBy(ResponseCost other) {
+        return new HandlerTable(byKey.values(), call, other);
     }
 
     public HandlerCall call() {
         return call;
+    }
+
+    ResponseCost cost() {
+        return cost;
     }
 
     /** The handler of {@code key}; null when the API is not offered. */

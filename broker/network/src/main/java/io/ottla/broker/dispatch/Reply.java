@@ -68,6 +68,11 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
     }
 
     @Override
+    public void whenHeapIsNeeded(Runnable action) {
+        exchange.whenHeapIsNeeded(action);
+    }
+
+    @Override
     public void dismissClient() {
         exchange.dismissClient();
     }

@@ -30,8 +30,6 @@ public record RequestContext(
     /** The client that this request is charged to. */
     @Override
     public Sender sender() {
-        return principal.equals(Principal.ANONYMOUS)
-                ? Sender.withoutLogin(connection.remote().getAddress().getHostAddress(), clientId)
-                : Sender.ofUser(principal.toString());
+        return connection.senderOf(principal, clientId);
     }
 }

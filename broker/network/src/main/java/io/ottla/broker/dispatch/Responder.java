@@ -43,6 +43,12 @@ public interface Responder<R> {
     default void whenNextArrives(Runnable action) {}
 
     /**
+     * Sets an action that makes a long poll answer early. It runs only if the request has a part of the heap that other
+     * requests need. Only {@link ApiHandler#handle} may call this method.
+     */
+    default void whenHeapIsNeeded(Runnable action) {}
+
+    /**
      * Tells that the response asks the client to leave. The connection is closed soon, unless the client goes on using
      * it. Only {@link ApiHandler#handle} may call this method.
      */

@@ -1,7 +1,7 @@
 package io.ottla.broker.net;
 
 /** The next step of a connection after a request was handled. */
-public sealed interface Answer {
+public sealed interface Answer permits Answer.Send, Answer.Nothing, Answer.Close, EncodedResponse {
     /** Sends a response. Then the broker reads nothing from the connection for {@code throttleTimeMs}. */
     record Send(ResponseBody body, int throttleTimeMs) implements Answer {}
 

@@ -2,6 +2,8 @@ package io.ottla.broker.net;
 
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.broker.net.frame.FrameMemory;
+import io.ottla.broker.net.share.Holdings;
+import io.ottla.storage.budget.Sender;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -17,6 +19,9 @@ import java.util.function.BooleanSupplier;
  *   <li>Frames from {@link FrameAssembler#LARGE_FRAME_BYTES} on must leave an eighth free.
  *   <li>Frames above {@link FrameMemory#TRUSTED_BYTES} must leave a quarter free.
  * </ul>
+ *
+ * <p>A sender that holds at most a sixteenth may go a sixteenth further, with beginnings and with rests. So its frames
+ * get in while the frames of a greedy sender wait.
  *
  * <p>A frame above {@code TRUSTED_BYTES} takes its memory in two steps: first for its beginning, then for its rest. The
  * rests of all frames share half of the memory. While no rest has memory, the next one gets it, however large it is.
@@ -37,6 +42,7 @@ final class Backpressure {
     /** The size of the huge rest; 0 when there is none. */
     private final AtomicLong hugeRestBytes = new AtomicLong();
 
+    private final Holdings<Sender> largeFrames = new Holdings<>();
     private final AtomicLong unreadBytes = new AtomicLong();
 
     private final long totalBytes;
@@ -59,12 +65,23 @@ final class Backpressure {
         return overloaded.getAsBoolean();
     }
 
+    /** Counts the memory of a sender's large frames: positive when it is taken, negative when it is given back. */
+    void charge(Sender sender, int bytes) {
+        largeFrames.add(sender, bytes);
+    }
+
+    /** The memory that a sender may use beyond the usual limits, if it takes {@code bytes} more. */
+    long extraBytesOf(Sender sender, int bytes) {
+        long sixteenth = totalBytes / 16;
+        return largeFrames.of(sender) + bytes <= sixteenth ? sixteenth : 0;
+    }
+
     /** Takes memory for the beginning of a frame. Returns false when there is too little. */
-    boolean takeBeginning(int frameBytes) {
+    boolean takeBeginning(int frameBytes, long extraBytes) {
         int bytes = FrameMemory.beginningOf(frameBytes);
         long othersAndIt = beginningBytes.addAndGet(bytes) + restBytes.get() + countedOfHugeRest();
         boolean isAlone = othersAndIt == bytes;
-        if (isAlone || othersAndIt <= totalBytes - totalBytes / 8 * eighthsLeftBy(frameBytes)) {
+        if (isAlone || othersAndIt <= totalBytes - totalBytes / 8 * eighthsLeftBy(frameBytes) + extraBytes) {
             return true;
         }
         beginningBytes.addAndGet(-bytes);
@@ -72,7 +89,7 @@ final class Backpressure {
     }
 
     /** Takes memory for the rest of a frame whose beginning has arrived. Returns false when there is too little. */
-    boolean takeRest(int frameBytes) {
+    boolean takeRest(int frameBytes, long extraBytes) {
         int bytes = FrameMemory.restOf(frameBytes);
         if (isHuge(bytes)) {
             boolean fits = restBytes.get() <= totalBytes / 4 && hugeRestBytes.compareAndSet(0, bytes);
@@ -81,7 +98,7 @@ final class Backpressure {
         long othersAndIt = restBytes.addAndGet(bytes);
         long allRests = othersAndIt + countedOfHugeRest();
         boolean isAlone = othersAndIt == bytes;
-        if (isAlone || (allRests <= totalBytes / 2 && beginningBytes.get() + allRests <= totalBytes)) {
+        if (isAlone || (allRests <= totalBytes / 2 + extraBytes && beginningBytes.get() + allRests <= totalBytes)) {
             return true;
         }
         restBytes.addAndGet(-bytes);

@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * {@link Intake} decides when to read on. Owned by its I/O loop. Other threads may call only {@link #answered},
  * {@link #direct}, and {@link #begin} in {@linkplain #offload offloaded} work.
  */
-final class Connection extends ChannelInboundHandlerAdapter implements FrameSink {
+final class Connection extends ChannelInboundHandlerAdapter implements FrameSink, LargeResponses.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
     /** A connection moves only down this list, and may skip {@link #CLOSING}. */
@@ -43,6 +44,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final ResponseWriter writer;
     private final Intake intake;
     private final Watchdog watchdog;
+    private final ConnectionSender senders;
     /** Null on a listener without logins. */
     private final Login login;
     /** Null on a listener with encryption. */
@@ -73,6 +75,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.intake = new Intake(this, channel, network, loop, inFlight, writer);
         this.reader = new FrameReader(this, intake, channel.alloc(), first.scratch(), network.maxFrameBytes());
         this.watchdog = new Watchdog(this, inFlight, writer, network);
+        this.senders = new ConnectionSender(info);
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
@@ -111,8 +114,22 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         direct = former == null ? null : former.on(next);
     }
 
-    Executor slowRequests() {
-        return network.slowRequests();
+    CostlyWork costly() {
+        return network.costly();
+    }
+
+    ConnectionSender senders() {
+        return senders;
+    }
+
+    @Override
+    public boolean isGone() {
+        return !channel.isActive();
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return channel.alloc();
     }
 
     /** Lets small responses bypass the channel's handlers, from any thread. Only without encryption. */
@@ -194,8 +211,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
         network.metrics().bytesIn().add(frame.readableBytes());
         loop.noteRequest(frame.readableBytes());
-        Exchange exchange = new Exchange(this, frame, System.currentTimeMillis(), System.nanoTime());
-        inFlight.add(exchange, pipeline);
+        Exchange exchange = new Exchange(this, frame, pipeline);
+        inFlight.add(exchange);
         handle(exchange, () -> {
             if (login == null || login.admits(exchange, network.handler())) {
                 network.handler().handle(exchange);
@@ -215,7 +232,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         placeClaim = null;
     }
 
-    private void handle(Exchange exchange, Runnable work) {
+    /** For any thread. */
+    void handle(Exchange exchange, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException | Error e) {
@@ -253,8 +271,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     /** Closes the connection once earlier requests have been answered. */
     void closeWhenAnswered(String why) {
-        Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, System.currentTimeMillis(), System.nanoTime());
-        inFlight.add(last, Pipeline.NONE);
+        Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, Pipeline.NONE);
+        inFlight.add(last);
         last.answer(new Answer.Close(why));
     }
 
@@ -346,6 +364,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private void conclude(Answer answer) {
         switch (answer) {
             case Answer.Send send -> send(send);
+            case EncodedResponse encoded -> send(encoded);
             case Answer.Nothing nothing -> mute(nothing.throttleTimeMs());
             case Answer.Close close -> {
                 if (!isClosed()) {
@@ -370,6 +389,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         mute(send.throttleTimeMs());
     }
 
+    private void send(EncodedResponse encoded) {
+        if (isClosed()) {
+            encoded.release();
+        } else {
+            writer.write(encoded);
+            mute(encoded.throttleTimeMs());
+        }
+    }
+
     private void sentDirectly() {
         watchdog.noteTraffic();
         sendAnswers();
@@ -377,7 +405,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void responsesSent() {
-        watchdog.noteTraffic();
+        watchdog.noteResponse();
         intake.resume();
         endIfAnswered();
         loop.moveIfFree();
@@ -437,6 +465,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             waitingFrame.release();
             waitingFrame = null;
         }
+        inFlight.forEach(Exchange::abandon);
         writer.discard();
         network.slowReaders().remove(info);
         loop.get().remove(this);

@@ -1,5 +1,7 @@
 package io.ottla.broker.net;
 
+import io.ottla.broker.net.session.Principal;
+import io.ottla.storage.budget.Sender;
 import java.net.InetSocketAddress;
 
 /**
@@ -15,6 +17,13 @@ public record ConnectionInfo(
     /** A new connection. */
     public ConnectionInfo(long id, String listenerName, InetSocketAddress local, InetSocketAddress remote) {
         this(id, listenerName, local, remote, new Attachments());
+    }
+
+    /** The client that is charged for a request on this connection. */
+    public Sender senderOf(Principal principal, String clientId) {
+        return principal.equals(Principal.ANONYMOUS)
+                ? Sender.withoutLogin(remote.getAddress().getHostAddress(), clientId)
+                : Sender.ofUser(principal.toString());
     }
 
     /** The form for log lines: {@code PLAINTEXT 10.0.0.7:50312}. */

@@ -50,21 +50,15 @@ final class DirectSender {
     /**
      * True if the calling thread may {@link #send} the response. It must then call {@link #end}. Only the loop can
      * throttle a client.
+     *
+     * @param size the size of the response; negative if it is unknown
      */
-    boolean begin(Answer.Send answer) {
+    boolean begin(Answer.Send answer, int size) {
         return !loop.eventLoop().inEventLoop()
                 && answer.throttleTimeMs() == 0
-                && isSmall(answer.body())
+                && size >= 0
+                && size <= BYTES_MAX
                 && loop.beginDirect();
-    }
-
-    private static boolean isSmall(ResponseBody body) {
-        try {
-            return body.size() <= BYTES_MAX;
-        } catch (RuntimeException e) {
-            // The loop meets the same failure, logs it, and closes the connection.
-            return false;
-        }
     }
 
     void end() {

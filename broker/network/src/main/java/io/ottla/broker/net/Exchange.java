@@ -3,9 +3,13 @@ package io.ottla.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.ottla.broker.net.session.Session;
+import io.ottla.broker.net.share.Claim;
+import io.ottla.broker.net.share.SharedLimit;
+import io.ottla.storage.budget.Sender;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -17,29 +21,38 @@ public final class Exchange {
     /** Takes the place of a response that the socket has taken whole. */
     private static final Answer SENT = new Answer.Nothing(0);
 
+    /** The answer to a request whose client has left. */
+    private static final Answer DROPPED = new Answer.Close("its client has left");
+
     private final Connection connection;
     private final AtomicBoolean isAnswered = new AtomicBoolean();
     private final long receivedAtMs;
     private final long receivedAtNs;
     private final int frameBytes;
     private final Session session;
+    private final Pipeline pipeline;
     private ByteBuf frame;
-    /** Null unless the request holds memory on the heap that is counted. */
-    private Runnable whenAnswered;
+    private String clientId = "";
+    /** Null unless the request holds a counted part of the heap, or waits for one. */
+    private volatile Claim heap;
+    /** Null unless the request has had to wait for its part of the heap. */
+    private HeapWait wait;
 
     private Runnable whenNextArrives = () -> {};
+    private volatile Runnable whenHeapIsNeeded;
     private boolean holdsNext;
     private volatile boolean isAnswerNear;
     private volatile boolean hasSocket;
     private volatile Answer answer;
 
-    Exchange(Connection connection, ByteBuf frame, long receivedAtMs, long receivedAtNs) {
+    Exchange(Connection connection, ByteBuf frame, Pipeline pipeline) {
         this.connection = connection;
         this.frame = frame;
         this.frameBytes = frame.readableBytes();
         this.session = connection.session();
-        this.receivedAtMs = receivedAtMs;
-        this.receivedAtNs = receivedAtNs;
+        this.receivedAtMs = System.currentTimeMillis();
+        this.receivedAtNs = System.nanoTime();
+        this.pipeline = pipeline;
     }
 
     public ConnectionInfo connection() {
@@ -49,6 +62,25 @@ public final class Exchange {
     /** The client, as it was known when this request was read. */
     public Session session() {
         return session;
+    }
+
+    /** Tells the client id in the request's header. Called before the request leaves the I/O loop. */
+    public void noteClientId(String given) {
+        clientId = given;
+        // The connection's next frame is charged to this sender while it arrives.
+        Sender unused = sender();
+    }
+
+    public Sender sender() {
+        return connection.senders().of(session.principal(), clientId);
+    }
+
+    Pipeline pipeline() {
+        return pipeline;
+    }
+
+    private Executor slowThreads() {
+        return connection.costly().threads().of(sender(), pipeline);
     }
 
     /**
@@ -113,7 +145,7 @@ public final class Exchange {
      */
     public void offload(Runnable work) {
         if (connection.loop().isCurrentThread()) {
-            connection.offload(this, work, connection.slowRequests());
+            connection.offload(this, work, slowThreads());
         } else if (Thread.currentThread().isVirtual()) {
             // All requests that wait share a few carrier threads, which slow work would keep for itself.
             connection.loop().execute(() -> offload(work));
@@ -129,8 +161,7 @@ public final class Exchange {
     public void offloadAfter(CompletionStage<?> ready, Runnable work) {
         if (connection.loop().isCurrentThread()) {
             connection.offload(this, work, task -> {
-                CompletionStage<?> unused =
-                        ready.whenCompleteAsync((result, failure) -> task.run(), connection.slowRequests());
+                CompletionStage<?> unused = ready.whenCompleteAsync((result, failure) -> task.run(), slowThreads());
             });
         } else {
             // The loop runs this task before it reads the next request.
@@ -151,11 +182,70 @@ public final class Exchange {
         }
     }
 
+    /** Keeps a part of the heap until the answer has been encoded or dropped. Call this before answering. */
+    public void keep(Claim held) {
+        heap = held;
+    }
+
     /**
-     * Sets an action for the I/O loop to run once the answer has been encoded or dropped. Call this before answering.
+     * Waits for a part of the heap, and {@linkplain #keep keeps} it. No thread waits meanwhile. Called while the request
+     * is handled.
+     *
+     * @param work runs outside the I/O loop, when the request has its part
+     * @param whenLate must answer the request. It runs instead of {@code work} after about 30 s
      */
-    public void whenAnswered(Runnable action) {
-        whenAnswered = action;
+    public void awaitHeap(SharedLimit limit, long bytes, Runnable work, Runnable whenLate) {
+        if (!connection.loop().isCurrentThread()) {
+            // The loop runs this task before it reads the next request.
+            connection.loop().execute(() -> awaitHeap(limit, bytes, work, whenLate));
+            return;
+        }
+        if (connection.isClosed()) {
+            answer(DROPPED);
+            return;
+        }
+        // Otherwise, the next request waits anyway. The connection then reads on, and notices if its client leaves.
+        if (pipeline != Pipeline.NONE) {
+            holdNext();
+        }
+        wait = new HeapWait(limit, connection.costly().waits(), whenLate);
+        heap = limit.await(sender(), bytes, held -> slowThreads().execute(() -> connection.handle(this, work)));
+    }
+
+    /**
+     * Sets an action that makes the request answer early, and so give back its part of the heap. The I/O loop runs the
+     * action if other requests wait for the heap, or if the client has left. Called while the request is handled.
+     */
+    public void whenHeapIsNeeded(Runnable action) {
+        if (heap != null) {
+            whenHeapIsNeeded = action;
+        }
+    }
+
+    /** Called every few seconds. */
+    void checkMemory() {
+        if (heap != null && heap.keepsOthersWaiting()) {
+            hurry();
+        } else if (wait != null) {
+            wait.check(heap);
+        }
+    }
+
+    /** Called when the connection is closed. */
+    void abandon() {
+        if (heap != null && heap.withdraw()) {
+            answer(DROPPED);
+        } else {
+            hurry();
+        }
+    }
+
+    private void hurry() {
+        Runnable action = whenHeapIsNeeded;
+        if (action != null) {
+            whenHeapIsNeeded = null;
+            action.run();
+        }
     }
 
     /**
@@ -186,8 +276,8 @@ public final class Exchange {
             // The loop may be in the middle of a read.
             connection.loop().execute(connection::endHold);
         }
-        if (whenAnswered != null) {
-            whenAnswered.run();
+        if (heap != null) {
+            heap.end();
         }
     }
 
@@ -198,7 +288,7 @@ public final class Exchange {
      * @return true if this call has lent the socket
      */
     boolean lendSocket() {
-        boolean lends = !hasSocket && frame == null && whenAnswered == null;
+        boolean lends = !hasSocket && frame == null && heap == null;
         if (lends) {
             hasSocket = true;
         }
@@ -227,8 +317,20 @@ public final class Exchange {
             }
             return false;
         }
+        if (given instanceof Answer.Send send) {
+            send(send);
+        } else {
+            passToLoop(given);
+        }
+        return true;
+    }
+
+    private void send(Answer.Send send) {
+        int size = sizeOf(send.body());
         DirectSender direct = connection.direct();
-        if (hasSocket && given instanceof Answer.Send send && direct.begin(send)) {
+        if (LargeResponses.isLarge(send.body(), size)) {
+            connection.costly().responses().encode(send, size, sender(), slowThreads(), connection, this::passToLoop);
+        } else if (hasSocket && direct.begin(send, size)) {
             Optional<Answer> rest = direct.send(send.body());
             answer = rest.orElse(SENT);
             direct.end();
@@ -237,10 +339,22 @@ public final class Exchange {
                 connection.answered();
             }
         } else {
-            answer = given;
-            connection.answered();
+            passToLoop(send);
         }
-        return true;
+    }
+
+    private static int sizeOf(ResponseBody body) {
+        try {
+            return body.size();
+        } catch (RuntimeException e) {
+            // The loop meets the same failure, logs it, and closes the connection.
+            return -1;
+        }
+    }
+
+    private void passToLoop(Answer given) {
+        answer = given;
+        connection.answered();
     }
 
     /**

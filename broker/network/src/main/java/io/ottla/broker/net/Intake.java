@@ -3,6 +3,7 @@ package io.ottla.broker.net;
 import io.netty.channel.Channel;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.broker.net.frame.FrameMemory;
+import io.ottla.storage.budget.Sender;
 
 /**
  * Pauses and resumes the reading of one connection, and counts the memory of its requests. Owned by the connection's
@@ -25,6 +26,10 @@ final class Intake implements FrameMemory {
     private final ResponseWriter writer;
 
     private long requestBytes;
+    /** The part of {@link #requestBytes} that large frames have. */
+    private long largeBytes;
+    /** The sender that is charged for {@link #largeBytes}. It changes only while those are 0. */
+    private Sender charged;
     /** The throttle times and the steps of a request that are not over. Nothing is read while there is one. */
     private int holds;
 
@@ -65,31 +70,48 @@ final class Intake implements FrameMemory {
 
     @Override
     public boolean takeBeginning(int frameBytes) {
-        if (frameBytes >= FrameAssembler.LARGE_FRAME_BYTES && connection.mustAskForPlace()) {
+        boolean isLarge = frameBytes >= FrameAssembler.LARGE_FRAME_BYTES;
+        if (isLarge && connection.mustAskForPlace()) {
             // Nodes begin with a small request. This one would keep its memory from served clients while it waits.
             connection.waitForPlace(false);
             return false;
         }
-        if (!network.backpressure().takeBeginning(frameBytes)) {
+        if (!network.backpressure().takeBeginning(frameBytes, isLarge ? extraBytes(frameBytes) : 0)) {
             return waitForRoom();
         }
-        requestBytes += FrameMemory.beginningOf(frameBytes);
+        count(FrameMemory.beginningOf(frameBytes), isLarge);
         return true;
     }
 
     @Override
     public boolean takeRest(int frameBytes) {
-        if (!network.backpressure().takeRest(frameBytes)) {
+        int bytes = FrameMemory.restOf(frameBytes);
+        if (!network.backpressure().takeRest(frameBytes, extraBytes(bytes))) {
             return waitForRoom();
         }
-        requestBytes += FrameMemory.restOf(frameBytes);
+        count(bytes, true);
         return true;
     }
 
     @Override
     public void giveBack(int bytes) {
-        requestBytes -= bytes;
+        count(-bytes, bytes >= FrameAssembler.LARGE_FRAME_BYTES);
         network.backpressure().giveBack(bytes);
+    }
+
+    private long extraBytes(int bytes) {
+        if (largeBytes == 0) {
+            charged = connection.senders().expected(connection.session().principal());
+        }
+        return network.backpressure().extraBytesOf(charged, bytes);
+    }
+
+    private void count(int bytes, boolean isOfLargeFrame) {
+        requestBytes += bytes;
+        if (isOfLargeFrame) {
+            largeBytes += bytes;
+            network.backpressure().charge(charged, bytes);
+        }
     }
 
     /** Pauses reading until there is room. Returns false, so that callers can return the result. */

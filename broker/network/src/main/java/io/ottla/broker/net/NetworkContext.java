@@ -1,12 +1,10 @@
 package io.ottla.broker.net;
 
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 
 /**
  * The objects and limits that all connections of a broker share.
  *
- * @param slowRequests runs requests that are too slow for an I/O loop
  * @param slowReaders the connections whose unread responses keep files open while those are short; safe for any thread
  */
 record NetworkContext(
@@ -15,5 +13,5 @@ record NetworkContext(
         Backpressure backpressure,
         NetworkMetrics metrics,
         int maxFrameBytes,
-        ExecutorService slowRequests,
+        CostlyWork costly,
         Set<ConnectionInfo> slowReaders) {}

@@ -14,6 +14,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -124,7 +126,7 @@ public final class NetworkServer implements AutoCloseable {
                 backpressure,
                 NetworkMetrics.of(metrics),
                 settings.requests().maxFrameBytes(),
-                SlowRequestThreads.start(settings.ioThreads()),
+                new CostlyWork(settings.ioThreads(), limits),
                 ConcurrentHashMap.newKeySet());
         boolean hasTls = false;
         for (ListenAddress listener : listeners) {
@@ -185,6 +187,11 @@ public final class NetworkServer implements AutoCloseable {
     public void limit(ServerSettings.Connections connections) {
         places.limit(connections);
         LateTasks.offer(acceptor, admission::serveWaiting);
+    }
+
+    /** The sender that holds most of the requests' heap, if requests have lately waited for seconds. For any thread. */
+    public Optional<Sender> largestHolder() {
+        return context.costly().waits().largestHolder();
     }
 
     /** The connections that hinder others at present. Called from any thread. */
@@ -254,7 +261,7 @@ public final class NetworkServer implements AutoCloseable {
             loop.endAll(Connection::closeNow);
             loop.release();
         }));
-        SlowRequestThreads.end(context.slowRequests(), LOOPS_END_PATIENCE);
+        context.costly().threads().end(LOOPS_END_PATIENCE);
         loops.end(LOOPS_END_PATIENCE);
     }
 

@@ -2,6 +2,8 @@ package io.ottla.broker.net;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The requests of one connection whose answers have not been encoded, in the order of their arrival. Only the oldest
@@ -19,6 +21,13 @@ final class RequestsInFlight {
 
     boolean isEmpty() {
         return exchanges.isEmpty();
+    }
+
+    /** The action may answer requests. */
+    void forEach(Consumer<Exchange> action) {
+        if (!exchanges.isEmpty()) {
+            List.copyOf(exchanges).forEach(action);
+        }
     }
 
     /** The request that is answered next; null when there is none. */
@@ -53,8 +62,8 @@ final class RequestsInFlight {
         }
     }
 
-    void add(Exchange exchange, Pipeline its) {
-        pipeline = its;
+    void add(Exchange exchange) {
+        pipeline = exchange.pipeline();
         recallSocket();
         exchanges.add(exchange);
     }

@@ -57,6 +57,8 @@ final class ResponseWriter {
     /** The records of each large response that is queued, the oldest first. */
     private final Queue<List<WireWriter.External>> unsentFiles = new ArrayDeque<>(0);
 
+    private final Queue<EncodedResponse> unsentEncoded = new ArrayDeque<>(0);
+
     private long unsentBytes;
     private boolean flushNeeded;
     private long partsSent;
@@ -144,6 +146,32 @@ final class ResponseWriter {
             writeLarge(body, externalSize);
         }
         flushNeeded = true;
+    }
+
+    /** Queues a response that is encoded already, and releases it when it is sent or lost. */
+    void write(EncodedResponse response) {
+        writeGathered();
+        EncodedMessage message = response.message();
+        ChannelFuture sent;
+        if (sendsFiles) {
+            ChannelPromise whole = channel.newPromise();
+            writePart(response.retainedBytes(), message.totalSize(), 1, whole);
+            sent = whole;
+        } else {
+            sent = writePieces(new ResponsePieces(message, () -> {}).takingTurnsOn(channel));
+        }
+        unsentEncoded.add(response);
+        sent.addListener(done -> {
+            unsentEncoded.remove(response);
+            response.release();
+        });
+        bytesOut.add(message.totalSize());
+        flushNeeded = true;
+    }
+
+    /** True if other responses wait for the memory of one that this client has not read. */
+    boolean keepsOthersWaiting() {
+        return !unsentEncoded.isEmpty() && unsentEncoded.element().keepsOthersWaiting();
     }
 
     /** Passes the queued responses to the socket. */

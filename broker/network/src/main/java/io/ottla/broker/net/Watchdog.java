@@ -1,5 +1,6 @@
 package io.ottla.broker.net;
 
+import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.segment.FileBudget;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,9 @@ final class Watchdog {
     /** The time that the requests in flight get after an eviction. A fetch could otherwise wait for days. */
     private static final long EVICTION_MS = 1_000;
 
+    /** The calls of {@link #closeIfStalled} in 30 s, after which clients give up a request by default. */
+    static final int PATIENCE_CHECKS = 6 * FrameAssembler.STALLED_CHECKS;
+
     private final Connection connection;
     private final RequestsInFlight inFlight;
     private final ResponseWriter writer;
@@ -24,6 +28,7 @@ final class Watchdog {
     private long idleChecks;
     private long loginChecks;
     private long dismissedChecks;
+    private long slowReadingChecks;
     private boolean isDismissed;
 
     Watchdog(Connection connection, RequestsInFlight inFlight, ResponseWriter writer, NetworkContext network) {
@@ -37,6 +42,12 @@ final class Watchdog {
     /** Notes that bytes were read or sent. */
     void noteTraffic() {
         idleChecks = 0;
+    }
+
+    /** Notes that the socket has taken a whole response. */
+    void noteResponse() {
+        noteTraffic();
+        slowReadingChecks = 0;
     }
 
     /** Notes that a request was read. The client still uses the connection, so a dismissal ends. */
@@ -103,7 +114,9 @@ final class Watchdog {
      * of a large frame, or does not read its responses.
      */
     void closeIfStalled() {
+        inFlight.forEach(Exchange::checkMemory);
         boolean readsNothing = writer.checkForStall();
+        slowReadingChecks = writer.keepsOthersWaiting() ? slowReadingChecks + 1 : 0;
         if (readsNothing && writer.hasFileIn(FileBudget::isShort)) {
             slowReaders.add(connection.info());
         } else {
@@ -116,7 +129,8 @@ final class Watchdog {
             connection.closeNow();
             return;
         }
-        if (readsNothing && writer.unsentBytes() > 0 && backpressure.isFullOfResponses()) {
+        boolean isMemoryShort = slowReadingChecks > 0 || (writer.unsentBytes() > 0 && backpressure.isFullOfResponses());
+        if ((readsNothing && isMemoryShort) || slowReadingChecks > PATIENCE_CHECKS) {
             LOG.info(
                     "Closed the connection of {}: it does not read its responses of {} bytes, and memory is short",
                     connection.info(),

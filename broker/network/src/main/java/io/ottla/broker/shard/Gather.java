@@ -26,6 +26,9 @@ import java.util.function.IntFunction;
  * the home shard.
  */
 public final class Gather<A> {
+    /** So many items take a few milliseconds. */
+    private static final int STEP_ITEMS = 1_000;
+
     private final List<A> answers;
     private final Ending<A> ending;
     private Shard home;
@@ -35,6 +38,30 @@ public final class Gather<A> {
     @FunctionalInterface
     public interface Work<A> {
         void start(ShardTurn turn, Part<A> part);
+    }
+
+    /** Handles one item, which must be answered once, now or later. */
+    @FunctionalInterface
+    public interface ItemWork<A> {
+        void start(ShardTurn turn, Part<A> part, int place);
+    }
+
+    /**
+     * Handles a shard's items in steps, with the shard's other work between them. Later requests can overtake the later
+     * steps.
+     */
+    public static <A> Work<A> inSteps(ItemWork<A> work) {
+        return (turn, part) -> step(work, turn, part, 0);
+    }
+
+    private static <A> void step(ItemWork<A> work, ShardTurn turn, Part<A> part, int firstIndex) {
+        int endIndex = Math.min(part.size, firstIndex + STEP_ITEMS);
+        for (int index = firstIndex; index < endIndex; index++) {
+            work.start(turn, part, part.place(index));
+        }
+        if (endIndex < part.size) {
+            part.shard.sendEvenIfFull(new PartMessage<>(part, (later, same) -> step(work, later, same, endIndex)));
+        }
     }
 
     /** The items of one shard. Belongs to that shard. */

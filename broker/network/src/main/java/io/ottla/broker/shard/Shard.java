@@ -20,6 +20,9 @@ public final class Shard {
      */
     static final int BURST_MESSAGES_MAX = 1024;
 
+    /** A burst also ends after this time. Otherwise, a stream of costly messages would hold up its writes for seconds. */
+    static final long BURST_MS_MAX = 10;
+
     private static final int INBOX_CHUNK = 256;
     private static final Logger LOG = LoggerFactory.getLogger(Shard.class);
 
@@ -121,7 +124,7 @@ public final class Shard {
         turn.nowMs = clock.nowMs(nowMs);
         turn.steadyMs = steadyMs - turn.pausedMs;
         timers.compareClocks(turn.nowMs, steadyMs);
-        int delivered = inbox.drain(this::deliver, BURST_MESSAGES_MAX);
+        int delivered = deliverBurst(steadyMs + BURST_MS_MAX);
         int fired = timers.advance(steadyMs);
         turn.endBurst();
         return delivered + fired;
@@ -164,6 +167,17 @@ public final class Shard {
     /** Sets the clock from which the owner takes the steady time of its turns. Called before the first turn. */
     void timeBy(LongSupplier steadyMs) {
         steadyClockMs = steadyMs;
+    }
+
+    private int deliverBurst(long endMs) {
+        int delivered = 0;
+        while (delivered < BURST_MESSAGES_MAX && inbox.drain(this::deliver, 1) > 0) {
+            delivered++;
+            if (steadyClockMs != null && !inbox.isEmpty() && steadyClockMs.getAsLong() >= endMs) {
+                break;
+            }
+        }
+        return delivered;
     }
 
     private void deliver(ShardMessage message) {

@@ -110,11 +110,15 @@ public final class Calls {
 
     /** The bytes of a request, without the frame's size. */
     public static byte[] request(ApiKey key, int version, int correlationId, ApiMessage body) {
+        return request(key, version, correlationId, "test", body);
+    }
+
+    static byte[] request(ApiKey key, int version, int correlationId, String clientId, ApiMessage body) {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(key.id())
                 .requestApiVersion((short) version)
                 .correlationId(correlationId)
-                .clientId("test");
+                .clientId(clientId);
         return bytes(Encoder.encode(header, HeaderVersions.request(key, version), body, version)
                 .bytes());
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
  */
 public final class DispatchServer implements AutoCloseable {
     private static final int NO_LIMIT = Integer.MAX_VALUE;
+    private static final ListenAddress PLAIN = new ListenAddress("PLAINTEXT", "127.0.0.1", 0);
 
     private final MetricsRegistry metrics = new MetricsRegistry();
     private final NetworkServer server;
@@ -28,25 +29,27 @@ public final class DispatchServer implements AutoCloseable {
 
     public DispatchServer(List<ApiHandler<?, ?>> handlers, TlsEndpoint tls) throws IOException {
         this(
-                handlers,
+                new HandlerTable(handlers),
                 new ScriptedQuota(false, 0),
                 new ListenAddress("SSL", "127.0.0.1", 0, false, Optional.of(tls), Optional.empty()));
     }
 
     DispatchServer(List<ApiHandler<?, ?>> handlers, RequestQuota quota) throws IOException {
-        this(handlers, quota, new ListenAddress("PLAINTEXT", "127.0.0.1", 0));
+        this(new HandlerTable(handlers), quota, PLAIN);
     }
 
-    private DispatchServer(List<ApiHandler<?, ?>> handlers, RequestQuota quota, ListenAddress listener)
-            throws IOException {
+    DispatchServer(HandlerTable handlers) throws IOException {
+        this(handlers, new ScriptedQuota(false, 0), PLAIN);
+    }
+
+    private DispatchServer(HandlerTable handlers, RequestQuota quota, ListenAddress listener) throws IOException {
         ServerSettings settings = new ServerSettings(
                 1,
                 new ServerSettings.Sockets(-1, -1, 50),
                 new ServerSettings.Connections(
                         NO_LIMIT, NO_LIMIT, Map.of(), NO_LIMIT, -1, ServerSettings.ListenerLimits.NONE),
                 new ServerSettings.Requests(1 << 20, -1));
-        Dispatcher dispatcher =
-                new Dispatcher(new HandlerTable(handlers), Authorizer.NONE, quota, metrics, RequestProbe.NONE);
+        Dispatcher dispatcher = new Dispatcher(handlers, Authorizer.NONE, quota, metrics, RequestProbe.NONE);
         this.server = NetworkServer.bind(List.of(listener), settings, dispatcher, () -> false, metrics);
         server.accept();
     }

@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -166,11 +167,11 @@ class BackpressureTest {
         int totalBytes = 3_000_000;
         Backpressure memory = new Backpressure(new InFlightLimits(100, PLENTY, totalBytes), () -> false);
 
-        assertThat(memory.takeBeginning(1 << 20)).isTrue();
-        assertThat(memory.takeBeginning(1 << 20)).isTrue();
-        assertThat(memory.takeBeginning(1 << 20)).isFalse();
+        assertThat(memory.takeBeginning(1 << 20, 0)).isTrue();
+        assertThat(memory.takeBeginning(1 << 20, 0)).isTrue();
+        assertThat(memory.takeBeginning(1 << 20, 0)).isFalse();
         for (int takenBytes = 0; takenBytes < totalBytes / 8; takenBytes += 200) {
-            assertThat(memory.takeBeginning(200)).isTrue();
+            assertThat(memory.takeBeginning(200, 0)).isTrue();
         }
     }
 
@@ -312,5 +313,19 @@ class BackpressureTest {
                 throw new AssertionError(e);
             }
         });
+    }
+
+    @Test
+    void aSenderThatHoldsLittleGetsInWhileAGreedyOneWaits() {
+        int frameBytes = 1 << 20;
+        Backpressure memory = new Backpressure(new InFlightLimits(100, PLENTY, 32L * frameBytes), () -> false);
+        Sender greedy = Sender.ofUser("User:greedy");
+        while (memory.takeBeginning(frameBytes, memory.extraBytesOf(greedy, frameBytes))) {
+            memory.charge(greedy, frameBytes);
+        }
+
+        assertThat(memory.requestBytes()).isEqualTo(28L * frameBytes);
+        assertThat(memory.takeBeginning(frameBytes, memory.extraBytesOf(Sender.ofUser("User:other"), frameBytes)))
+                .isTrue();
     }
 }

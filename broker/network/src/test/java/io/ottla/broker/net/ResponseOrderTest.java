@@ -2,6 +2,8 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.net.share.SharedLimit;
+import io.ottla.storage.budget.Sender;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,8 +105,8 @@ class ResponseOrderTest {
             Exchange first = server.next();
             Exchange second = server.next();
             List<String> events = Collections.synchronizedList(new ArrayList<>());
-            first.whenAnswered(() -> events.add("a is encoded"));
-            second.whenAnswered(() -> events.add("b is encoded"));
+            whenEncoded(first, () -> events.add("a is encoded"));
+            whenEncoded(second, () -> events.add("b is encoded"));
             first.connectionLoop().execute(() -> {
                 first.answer(RawResponse.of("A"));
                 second.answer(RawResponse.of("B"));
@@ -191,5 +193,12 @@ class ResponseOrderTest {
                 }
             }
         }
+    }
+
+    /** A request gives its part of the heap back when its answer is encoded. */
+    private static void whenEncoded(Exchange exchange, Runnable action) {
+        SharedLimit heap = new SharedLimit(1, 0);
+        exchange.keep(heap.take(exchange.sender(), 1).orElseThrow());
+        heap.await(Sender.ofUser("User:next"), 1, held -> action.run());
     }
 }

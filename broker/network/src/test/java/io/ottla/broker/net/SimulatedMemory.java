@@ -13,7 +13,7 @@ public final class SimulatedMemory {
      * larger request, only the first MiB would be counted.
      */
     public boolean take(int requestBytes) {
-        return memory.takeBeginning(requestBytes);
+        return memory.takeBeginning(requestBytes, 0);
     }
 
     public void giveBack(int requestBytes) {

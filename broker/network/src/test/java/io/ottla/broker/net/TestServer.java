@@ -8,6 +8,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.ServerSettings.Connections;
 import io.ottla.broker.net.ServerSettings.ListenerLimits;
 import io.ottla.broker.net.tls.TlsEndpoint;
+import io.ottla.storage.budget.Sender;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -172,6 +173,10 @@ final class TestServer implements AutoCloseable {
 
     List<Crowd> crowds() {
         return server.crowds();
+    }
+
+    Optional<Sender> largestHolder() {
+        return server.largestHolder();
     }
 
     void limit(Connections connections) {

@@ -3,6 +3,7 @@ package io.ottla.broker.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,25 @@ class GatherTest {
                         "item 2 on shard 2",
                         "item 3 on shard 1",
                         "item 4 on shard 0"));
+    }
+
+    @Test
+    void manyItemsAreHandledInStepsWithOtherMessagesBetweenThem() {
+        Shard shard = shards.all().getFirst();
+        List<Integer> handled = new ArrayList<>();
+        gather(Collections.nCopies(2_500, 0), Gather.inSteps((turn, part, place) -> {
+            handled.add(place);
+            part.answer(place, "done");
+        }));
+
+        List<Integer> handledBeforeOther = new ArrayList<>();
+        shard.send(turn -> handledBeforeOther.add(handled.size()));
+
+        turnAll();
+
+        assertThat(handledBeforeOther).containsExactly(1_000);
+        assertThat(handled).hasSize(2_500).isSorted();
+        assertThat(gathered).containsExactly(Collections.nCopies(2_500, "done"));
     }
 
     @Test

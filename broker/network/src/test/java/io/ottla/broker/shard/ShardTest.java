@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests the messages, timers and failures of a shard. A burst is the group of messages that one turn handles. */
@@ -38,6 +39,24 @@ class ShardTest {
         shard.turn(NOW_MS);
 
         assertThat(events).containsExactly("first message", "second message", "end of burst");
+    }
+
+    @Test
+    void aWriteDoesNotWaitForAStreamOfCostlyMessages() {
+        AtomicLong steadyMs = new AtomicLong(NOW_MS);
+        shard.timeBy(steadyMs::get);
+        shard.send(turn -> turn.atEndOfBurst(end -> events.add("write")));
+        for (int count = 0; count < 3; count++) {
+            shard.send(turn -> {
+                steadyMs.addAndGet(Shard.BURST_MS_MAX);
+                events.add("costly");
+            });
+        }
+
+        shard.turn(NOW_MS);
+
+        assertThat(events).containsExactly("costly", "write");
+        assertThat(shard.queuedMessages()).isEqualTo(2);
     }
 
     @Test

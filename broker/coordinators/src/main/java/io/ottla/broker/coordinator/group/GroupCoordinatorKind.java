@@ -85,6 +85,7 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
             case GroupCommand.Audited audited -> senderOf(audited.request());
             case GroupCommand.OfPart own -> own.sentBy();
             case GroupCommand.ClusterChanged change -> Optional.empty();
+            case GroupCommand.ListFrom range -> Optional.empty();
             case GroupCommand.DropOffsets drop -> Optional.empty();
         };
     }

@@ -1,36 +1,66 @@
 package io.ottla.broker.coordinator.group;
 
+import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
+import io.ottla.broker.coordinator.runtime.Listing;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Answers ListGroups for the groups of one coordinator. */
-final class GroupListing {
-    private GroupListing() {}
+/** Lists the groups that a ListGroups request asks for, page by page. */
+public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessage, ListedGroup> {
+    private final Set<String> states;
+    private final Set<String> types;
+    private final Predicate<String> isVisible;
 
-    static ListGroupsResponse list(AllGroups groups, ListGroupsRequest request) {
-        Set<String> states = lowerCase(request.statesFilter());
-        Set<String> types = lowerCase(request.typesFilter());
+    /** @param isVisible true for the id of a group that the client may see */
+    public GroupListing(ListGroupsRequest request, Predicate<String> isVisible) {
+        this.states = lowerCase(request.statesFilter());
+        this.types = lowerCase(request.typesFilter());
+        this.isVisible = isVisible;
+    }
+
+    /** The answer of a coordinator. */
+    static ListGroupsResponse list(AllGroups groups, GroupCommand.ListFrom range) {
         List<ListedGroup> listed = new ArrayList<>();
-        for (String groupId : groups.groupIds()) {
+        for (String groupId : groups.groupIdsFrom(range.firstId(), range.count())) {
             GroupFacts facts = groups.facts(groupId).orElseThrow();
-            boolean wanted = isAmong(states, facts.state())
-                    && isAmong(types, facts.type().protocolName());
-            if (wanted) {
-                listed.add(new ListedGroup()
-                        .groupId(groupId)
-                        .protocolType(facts.protocolType())
-                        .groupState(facts.state())
-                        .groupType(facts.type().protocolName()));
-            }
+            listed.add(new ListedGroup()
+                    .groupId(groupId)
+                    .protocolType(facts.protocolType())
+                    .groupState(facts.state())
+                    .groupType(facts.type().protocolName()));
         }
         return new ListGroupsResponse().groups(listed);
+    }
+
+    @Override
+    public GroupCommand question(String firstKey, int keysMax) {
+        return new GroupCommand.ListFrom(firstKey, keysMax);
+    }
+
+    @Override
+    public Listing.Page<ListedGroup> read(ApiMessage answer, int keysMax) {
+        List<ListedGroup> all = ((ListGroupsResponse) answer).groups();
+        return new Listing.Page<>(
+                all.stream().filter(this::isWanted).toList(),
+                all.size() < keysMax
+                        ? Optional.empty()
+                        : Optional.of(all.getLast().groupId()));
+    }
+
+    private boolean isWanted(ListedGroup group) {
+        return isAmong(states, group.groupState())
+                && isAmong(types, group.groupType())
+                && isVisible.test(group.groupId());
     }
 
     private static boolean isAmong(Set<String> filter, String value) {

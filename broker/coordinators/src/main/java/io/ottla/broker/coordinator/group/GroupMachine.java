@@ -40,7 +40,6 @@ import io.ottla.wire.message.DescribeGroupsResponse.DescribedGroup;
 import io.ottla.wire.message.HeartbeatRequest;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.LeaveGroupRequest;
-import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetDeleteRequest;
 import io.ottla.wire.message.OffsetDeleteResponse;
@@ -112,6 +111,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case GroupCommand.Audited audited -> OffsetAudit.addTo(decide(audited.request(), nowMs), audited, offsets);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
+            case GroupCommand.ListFrom range -> CoordinatorDecision.reply(GroupListing.list(groups, range));
             case GroupCommand.DropOffsets drop ->
                 CoordinatorDecision.<GroupEvent, ApiMessage>reply(
                                 removal.allOf(drop.groupId()), new OffsetDeleteResponse())
@@ -133,7 +133,6 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case OffsetCommitRequest commit -> commit(commit, caller, nowMs);
             case OffsetFetchRequest fetch -> fetch(fetch, nowMs);
             case OffsetDeleteRequest delete -> deleteOffsets(delete, nowMs);
-            case ListGroupsRequest list -> CoordinatorDecision.reply(GroupListing.list(groups, list));
             case DescribeGroupsRequest describe ->
                 askParts(request, nowMs).orElseGet(() -> describeOther(describe, caller));
             case DeleteGroupsRequest delete ->

@@ -118,13 +118,10 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
         Gather.start(
                 questions,
                 question -> service.partitions().ownerOf(nameOf(question.partition())),
-                (turn, part) -> {
-                    for (int i = 0; i < part.size(); i++) {
-                        int place = part.place(i);
-                        Question<C> question = questions.get(place);
-                        deliver(part.shard(), nameOf(question.partition()), question.command(), answering(part, place));
-                    }
-                },
+                Gather.inSteps((turn, part, place) -> {
+                    Question<C> question = questions.get(place);
+                    deliver(part.shard(), nameOf(question.partition()), question.command(), answering(part, place));
+                }),
                 new Gather.Ending<>(whenAll, place -> new Outcome.Reject<>(ErrorCode.UNKNOWN_SERVER_ERROR), onFailure));
     }
 

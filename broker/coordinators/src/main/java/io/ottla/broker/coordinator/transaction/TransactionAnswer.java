@@ -8,6 +8,7 @@ import io.ottla.wire.message.DescribeTransactionsResponse;
 import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -31,7 +32,9 @@ public sealed interface TransactionAnswer {
 
     record Described(DescribeTransactionsResponse.TransactionState state) implements TransactionAnswer {}
 
-    record Listed(List<ListTransactionsResponse.TransactionState> states) implements TransactionAnswer {}
+    /** @param lastId the last id that the coordinator has looked at; empty if no id is left */
+    record Listed(List<ListTransactionsResponse.TransactionState> states, Optional<String> lastId)
+            implements TransactionAnswer {}
 
     record ProducersFound(Map<Long, Transaction> byProducerId) implements TransactionAnswer {}
 

@@ -109,8 +109,8 @@ public sealed interface TransactionCommand {
 
     record Describe(String transactionalId) implements Request {}
 
-    /** Lists the transactional ids that pass the filter. */
-    record ListAll(TransactionFilter filter) implements TransactionCommand {}
+    /** Looks at {@code count} transactional ids from {@code firstId} on, and lists those that pass the filter. */
+    record ListFrom(String firstId, int count, TransactionFilter filter) implements TransactionCommand {}
 
     /** Looks for the transactional ids of these producers. */
     record FindProducers(Set<Long> producerIds) implements TransactionCommand {}

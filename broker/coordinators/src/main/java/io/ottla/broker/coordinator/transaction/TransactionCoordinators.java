@@ -3,16 +3,19 @@ package io.ottla.broker.coordinator.transaction;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.runtime.Listing;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The transaction coordinators of this broker. Sends each request to the coordinator of its transactional id. Fetches a
@@ -141,16 +145,35 @@ public final class TransactionCoordinators implements OngoingTransactions {
         coordinators.sendAll(questions, whenAll, onFailure);
     }
 
-    /** Lists the transactional ids of all coordinators on this broker, with one outcome for each coordinator. */
+    /**
+     * Lists the transactional ids of all coordinators on this broker.
+     *
+     * @param isVisible true for an id that the client may see. It may ask {@code access}
+     */
     public void list(
             TransactionFilter filter,
-            Consumer<List<Outcome<TransactionAnswer>>> whenAll,
-            Consumer<Throwable> onFailure) {
-        List<Coordinators.Question<TransactionCommand>> questions = coordinators.ledPartitions().stream()
-                .map(partition -> new Coordinators.Question<TransactionCommand>(
-                        partition, new TransactionCommand.ListAll(filter)))
-                .toList();
-        coordinators.sendAll(questions, whenAll, onFailure);
+            Predicate<String> isVisible,
+            Access access,
+            Listing.Ending<ListTransactionsResponse.TransactionState> ending) {
+        new Listing<>(coordinators, new IdPages(filter, isVisible), access, ending).start();
+    }
+
+    private record IdPages(TransactionFilter filter, Predicate<String> isVisible)
+            implements Listing.Pages<TransactionCommand, TransactionAnswer, ListTransactionsResponse.TransactionState> {
+        @Override
+        public TransactionCommand question(String firstKey, int keysMax) {
+            return new TransactionCommand.ListFrom(firstKey, keysMax, filter);
+        }
+
+        @Override
+        public Listing.Page<ListTransactionsResponse.TransactionState> read(TransactionAnswer answer, int keysMax) {
+            var listed = (TransactionAnswer.Listed) answer;
+            return new Listing.Page<>(
+                    listed.states().stream()
+                            .filter(state -> isVisible.test(state.transactionalId()))
+                            .toList(),
+                    listed.lastId());
+        }
     }
 
     /** Asks all coordinators on this broker for some producers. The outcomes have their partitions as keys. */

@@ -11,8 +11,10 @@ import io.ottla.wire.message.DescribeTransactionsResponse.TopicData;
 import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -55,16 +57,21 @@ final class TransactionDescriptions {
                 .topics(topics);
     }
 
-    CoordinatorDecision<TransactionEvent, TransactionAnswer> list(TransactionFilter filter, long nowMs) {
+    CoordinatorDecision<TransactionEvent, TransactionAnswer> list(TransactionCommand.ListFrom range, long nowMs) {
         List<ListTransactionsResponse.TransactionState> states = new ArrayList<>();
-        for (Transaction transaction : book.all()) {
-            if (filter.test(transaction, nowMs)) {
+        Iterator<Transaction> left = book.from(range.firstId()).iterator();
+        String lastId = "";
+        for (int count = 0; count < range.count() && left.hasNext(); count++) {
+            Transaction transaction = left.next();
+            lastId = transaction.transactionalId();
+            if (range.filter().test(transaction, nowMs)) {
                 states.add(new ListTransactionsResponse.TransactionState()
                         .transactionalId(transaction.transactionalId())
                         .producerId(transaction.producerId())
                         .transactionState(transaction.state().protocolName()));
             }
         }
-        return CoordinatorDecision.reply(new TransactionAnswer.Listed(states));
+        return CoordinatorDecision.reply(
+                new TransactionAnswer.Listed(states, left.hasNext() ? Optional.of(lastId) : Optional.empty()));
     }
 }

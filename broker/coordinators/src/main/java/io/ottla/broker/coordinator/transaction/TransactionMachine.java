@@ -59,7 +59,7 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
             case TransactionCommand.VerifyPartitions request -> admission.verify(request);
             case EndTransaction request -> end(request, nowMs);
             case TransactionCommand.Describe request -> descriptions.describe(request.transactionalId());
-            case TransactionCommand.ListAll request -> descriptions.list(request.filter(), nowMs);
+            case TransactionCommand.ListFrom range -> descriptions.list(range, nowMs);
             case TransactionCommand.FindProducers request -> disowning.find(request.producerIds());
             case TransactionCommand.Disown request -> disowning.disown(request, nowMs);
             case TransactionCommand.MarkerAnswered answer -> completion.answered(answer, nowMs);

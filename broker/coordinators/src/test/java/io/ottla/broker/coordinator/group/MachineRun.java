@@ -29,6 +29,7 @@ import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
@@ -181,6 +182,13 @@ final class MachineRun {
         return answers.getFirst();
     }
 
+    /** The groups that the request selects. */
+    List<ListedGroup> list(ListGroupsRequest request) {
+        GroupListing listing = new GroupListing(request, id -> true);
+        return listing.read((ApiMessage) ask(listing.question("", Integer.MAX_VALUE)), Integer.MAX_VALUE)
+                .entries();
+    }
+
     /** Reports the result of an effect. */
     void report(GroupCommand result) {
         carryOut(machine.decide(result, nowMs), answer -> {});
@@ -192,9 +200,7 @@ final class MachineRun {
                 .as("the decision needs no room")
                 .isEqualTo(needsNoRoom);
         if (machine.heapBytes() < bytesBefore) {
-            var list = new GroupCommand.Request<>(
-                    new GroupCommand.Caller("", "", (short) 5, GroupCommand.Caller.ALL_TOPICS),
-                    new ListGroupsRequest());
+            var list = new GroupCommand.ListFrom("", 1);
             var listed = (Outcome.Reply<ApiMessage>) machine.decide(list, nowMs).outcome();
             assertThat(machine.heapBytes() == 0)
                     .as("no heap is counted")

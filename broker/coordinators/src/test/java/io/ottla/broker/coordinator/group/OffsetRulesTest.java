@@ -12,7 +12,6 @@ import io.ottla.wire.message.DeleteGroupsResponse;
 import io.ottla.wire.message.DescribeGroupsRequest;
 import io.ottla.wire.message.DescribeGroupsResponse;
 import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetCommitResponse;
 import io.ottla.wire.message.OffsetDeleteRequest;
@@ -79,8 +78,7 @@ class OffsetRulesTest {
 
     /** Returns the id, state and type of each group. */
     private String states() {
-        ListGroupsResponse response = (ListGroupsResponse) run.ask(5, new ListGroupsRequest());
-        return response.groups().stream()
+        return run.list(new ListGroupsRequest()).stream()
                 .map(group -> group.groupId() + " " + group.groupState() + " " + group.groupType())
                 .toList()
                 .toString();

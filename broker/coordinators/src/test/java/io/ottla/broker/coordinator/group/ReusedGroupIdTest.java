@@ -8,7 +8,6 @@ import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -52,8 +51,8 @@ class ReusedGroupIdTest {
         assertThat(commit(scene.run, "", -1)).isInstanceOf(OffsetCommitResponse.class);
 
         scene.run.ask(2, new DeleteGroupsRequest().groupsNames(List.of(GROUP)));
-        var listed = (ListGroupsResponse) scene.run.ask(5, new ListGroupsRequest());
-        assertThat(listed.groups()).extracting(group -> group.groupType()).containsExactly("share");
+        var listed = scene.run.list(new ListGroupsRequest());
+        assertThat(listed).extracting(group -> group.groupType()).containsExactly("share");
     }
 
     private void upgrade() {

@@ -9,7 +9,6 @@ import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,9 +44,9 @@ class StreamsTopicsTest {
     void aGroupWithoutItsTopicsIsListedAsNotReady(String filter) {
         scene.join("a");
 
-        var listed = (ListGroupsResponse) scene.run.ask(5, new ListGroupsRequest().statesFilter(List.of(filter)));
+        var listed = scene.run.list(new ListGroupsRequest().statesFilter(List.of(filter)));
 
-        assertThat(listed.groups()).extracting(group -> group.groupType()).containsExactly("streams");
+        assertThat(listed).extracting(group -> group.groupType()).containsExactly("streams");
     }
 
     @Test

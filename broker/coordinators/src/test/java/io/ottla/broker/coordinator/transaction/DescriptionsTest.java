@@ -34,7 +34,7 @@ class DescriptionsTest {
     }
 
     private List<String> listed(TransactionFilter filter) {
-        return ((TransactionAnswer.Listed) run.ask(new TransactionCommand.ListAll(filter)))
+        return ((TransactionAnswer.Listed) run.ask(new TransactionCommand.ListFrom("", 100, filter)))
                 .states().stream()
                         .map(ListTransactionsResponse.TransactionState::transactionalId)
                         .toList();

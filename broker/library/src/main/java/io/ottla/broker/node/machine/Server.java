@@ -10,6 +10,7 @@ import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.peer.PeerLoop;
+import io.ottla.storage.budget.Sender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,9 @@ public interface Server extends AutoCloseable {
 
     /** The connections that hinder others at present. Called from any thread. */
     List<Crowd> crowds();
+
+    /** The sender that holds most of the requests' heap, if requests have lately waited for it. For any thread. */
+    Optional<Sender> largestHolder();
 
     /** Closes the listeners, and waits until the requests in flight are answered. */
     void drain(Duration patience) throws InterruptedException;

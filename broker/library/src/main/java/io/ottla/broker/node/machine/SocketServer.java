@@ -22,6 +22,7 @@ import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.SocketLoop;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -118,6 +119,11 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public void limit(ServerSettings.Connections connections) {
         server.limit(OpenFiles.limitConnections(connections));
+    }
+
+    @Override
+    public Optional<Sender> largestHolder() {
+        return server.largestHolder();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.WatchedPort;
+import io.ottla.storage.budget.Sender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,11 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
     @Override
     public void limit(ServerSettings.Connections connections) {
         real.limit(connections);
+    }
+
+    @Override
+    public Optional<Sender> largestHolder() {
+        return real.largestHolder();
     }
 
     @Override

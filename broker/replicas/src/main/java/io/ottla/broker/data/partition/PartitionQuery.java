@@ -61,13 +61,11 @@ public final class PartitionQuery<I, A> {
         Gather.start(
                 items,
                 item -> partitions.ownerOf(partitionOf.apply(item)),
-                (turn, part) -> {
+                Gather.inSteps((turn, part, place) -> {
                     PartitionTable table = partitions.tableOf(part.shard());
-                    for (int i = 0; i < part.size(); i++) {
-                        I item = items.get(part.place(i));
-                        table.find(partitionOf.apply(item), new Found(item, table, turn, part, part.place(i)));
-                    }
-                },
+                    I item = items.get(place);
+                    table.find(partitionOf.apply(item), new Found(item, table, turn, part, place));
+                }),
                 new Gather.Ending<>(whenAll, place -> failed.apply(ErrorCode.UNKNOWN_SERVER_ERROR), onFailure));
     }
 

@@ -90,15 +90,6 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                                         .results())));
     }
 
-    /**
-     * Requests above this size are not handled on the I/O loop, because they would delay its other connections. The
-     * limit is lower than for other APIs: 4 KB can name a hundred resources, and the answer takes milliseconds.
-     */
-    @Override
-    public int quickFrameBytesMax() {
-        return 4 * 1024;
-    }
-
     @Override
     public void handle(
             RequestContext context, DescribeConfigsRequest request, Responder<DescribeConfigsResponse> responder) {

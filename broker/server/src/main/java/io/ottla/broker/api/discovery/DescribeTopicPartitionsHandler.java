@@ -5,7 +5,6 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeTopicPartitionsRequest;
@@ -86,10 +85,8 @@ final class DescribeTopicPartitionsHandler
     }
 
     private static Collection<String> allNames(ClientView view, DescribeTopicPartitionsRequest.Cursor cursor) {
-        return view.image().topics().all().stream()
-                .map(TopicImage::name)
-                .filter(name -> cursor == null || name.compareTo(cursor.topicName()) >= 0)
-                .toList();
+        var topics = view.image().topics().byName();
+        return (cursor == null ? topics : topics.tailMap(cursor.topicName(), true)).keySet();
     }
 
     /** The names, from the cursor on. */

@@ -8,7 +8,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -32,7 +31,6 @@ import java.util.function.Supplier;
  * exist.
  */
 final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataResponse> {
-    private static final int QUICK_PARTITIONS_MAX = 5_000;
     private static final int FIRST_VERSION_WITH_OPERATIONS = 8;
     private static final int LAST_VERSION_WITH_CLUSTER_OPERATIONS = 10;
     private static final int FIRST_VERSION_BY_ID = 12;
@@ -69,12 +67,6 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         boolean createsMissing = request.allowAutoTopicCreation()
                 && autoCreation.isPresent()
                 && selection instanceof TopicSelection.ByNames;
-        if (selection instanceof TopicSelection.All && hasManyPartitions(images.get())) {
-            Runnable listing =
-                    () -> responder.send(answer(context, request, visible(context, selection, false), Map.of()));
-            responder.offload(() -> context.access().run(listing, responder::fail));
-            return;
-        }
         VisibleTopics visible = visible(context, selection, createsMissing);
         List<String> missing = createsMissing ? missing(visible.selection()) : List.of();
         if (missing.isEmpty()) {
@@ -94,20 +86,6 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
 
     private VisibleTopics visible(RequestContext context, TopicSelection selection, boolean createsMissing) {
         return VisibleTopics.of(selection, context.access(), images.get().topics(), createsMissing);
-    }
-
-    /**
-     * True if the cluster has so many partitions that a response about all topics takes more than a few milliseconds.
-     */
-    private static boolean hasManyPartitions(ClusterImage image) {
-        int partitions = 0;
-        for (TopicImage topic : image.topics().all()) {
-            partitions += topic.partitions().size();
-            if (partitions > QUICK_PARTITIONS_MAX) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

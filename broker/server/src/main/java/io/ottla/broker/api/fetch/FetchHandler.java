@@ -142,8 +142,10 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 terms.fromFollower() ? Receipts.wantedBy(request) : Optional.empty());
         Shard home = homeOf(session);
         home.send(opening);
+        Runnable endWait = () -> home.sendEvenIfFull(turn -> opening.endWait());
+        responder.whenHeapIsNeeded(endWait);
         if (replicaId >= 0) {
-            responder.whenNextArrives(() -> home.send(turn -> opening.endWait()));
+            responder.whenNextArrives(endWait);
         }
     }
 

@@ -1,10 +1,12 @@
 package io.ottla.broker.api.group;
 
+import io.ottla.broker.coordinator.group.GroupListing;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.runtime.Listing;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TransactionalWrite;
 import io.ottla.broker.dispatch.Access;
@@ -18,6 +20,7 @@ import io.ottla.controller.access.ResourceKind;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -189,18 +192,9 @@ public final class GroupRequests {
                 onFailure);
     }
 
-    /** Sends the same request to all coordinators on this broker. */
-    public void askEveryone(
-            RequestContext context,
-            ApiMessage request,
-            Consumer<List<Outcome<ApiMessage>>> whenAll,
-            Consumer<Throwable> onFailure) {
-        GroupCommand command = new GroupCommand.Request<>(caller(context), request);
-        List<Coordinators.Question<GroupCommand>> questions = new ArrayList<>();
-        for (int partition : coordinators.ledPartitions()) {
-            questions.add(new Coordinators.Question<>(partition, command));
-        }
-        coordinators.sendAll(questions, whenAll, onFailure);
+    /** Lists the groups of all coordinators on this broker. */
+    void list(GroupListing wanted, Access access, Listing.Ending<ListedGroup> ending) {
+        new Listing<>(coordinators, wanted, access, ending).start();
     }
 
     private static ErrorCode errorOf(Outcome<?> outcome) {

@@ -1,6 +1,8 @@
 package io.ottla.broker.api.group;
 
-import io.ottla.broker.coordinator.runtime.Outcome;
+import io.ottla.broker.coordinator.group.GroupListing;
+import io.ottla.broker.coordinator.runtime.Listing;
+import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -9,12 +11,8 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
-import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,39 +30,23 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroup
         return ApiKey.LIST_GROUPS;
     }
 
+    /** {@link #handle} checks the right to each group. */
     @Override
     public Permit<ListGroupsRequest, ListGroupsResponse> permit(RequestContext context, ListGroupsRequest request) {
-        if (context.access().sees(Operation.DESCRIBE)) {
-            return Permit.whole();
-        }
-        return new Permit.Partial<>(
-                request,
-                response -> response.groups(response.groups().stream()
-                        .filter(group -> context.access().sees(Operation.DESCRIBE, ResourceKind.GROUP, group.groupId()))
-                        .toList()));
+        return Permit.whole();
     }
 
     @Override
     public void handle(RequestContext context, ListGroupsRequest request, Responder<ListGroupsResponse> responder) {
-        groups.askEveryone(context, request, outcomes -> responder.send(merge(outcomes)), responder::fail);
-    }
-
-    /**
-     * Joins the lists of all coordinators. Leaves out a coordinator that answers {@code NOT_COORDINATOR}, since it has
-     * moved to another broker. Any other error fails the request, since clients could not see that the list is
-     * incomplete.
-     */
-    private static ListGroupsResponse merge(List<Outcome<ApiMessage>> outcomes) {
-        List<ListedGroup> listed = new ArrayList<>();
-        for (Outcome<ApiMessage> outcome : outcomes) {
-            if (outcome instanceof Outcome.Reply<ApiMessage> reply) {
-                listed.addAll(((ListGroupsResponse) reply.response()).groups());
-            } else if (outcome instanceof Outcome.Reject<ApiMessage> reject
-                    && reject.error() != ErrorCode.NOT_COORDINATOR) {
-                return failed(reject.error());
-            }
-        }
-        return new ListGroupsResponse().groups(listed);
+        Access access = context.access();
+        boolean seesAll = access.sees(Operation.DESCRIBE);
+        groups.list(
+                new GroupListing(request, id -> seesAll || access.sees(Operation.DESCRIBE, ResourceKind.GROUP, id)),
+                access,
+                new Listing.Ending<>(
+                        listed -> responder.send(new ListGroupsResponse().groups(listed)),
+                        error -> responder.send(failed(error)),
+                        responder::fail));
     }
 
     @Override

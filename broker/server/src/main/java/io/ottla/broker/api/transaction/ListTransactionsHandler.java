@@ -5,8 +5,7 @@ import io.ottla.broker.coordinator.orphan.OrphanJudge;
 import io.ottla.broker.coordinator.orphan.Question;
 import io.ottla.broker.coordinator.regex.RegexQueue;
 import io.ottla.broker.coordinator.regex.RegexSearch;
-import io.ottla.broker.coordinator.runtime.Outcome;
-import io.ottla.broker.coordinator.transaction.TransactionAnswer;
+import io.ottla.broker.coordinator.runtime.Listing;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.coordinator.transaction.TransactionFilter;
 import io.ottla.broker.coordinator.transaction.state.TransactionState;
@@ -55,18 +54,13 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         return ApiKey.LIST_TRANSACTIONS;
     }
 
+    /** {@link #list} checks the right to each transactional id. */
     @Override
     public Permit<ListTransactionsRequest, ListTransactionsResponse> permit(
             RequestContext context, ListTransactionsRequest request) {
-        if (OrphanField.questionsIn(request).isPresent()) {
-            return Permit.cluster(context, Operation.CLUSTER_ACTION);
-        }
-        return new Permit.Partial<>(
-                request,
-                response -> response.transactionStates(response.transactionStates().stream()
-                        .filter(state -> context.access()
-                                .sees(Operation.DESCRIBE, ResourceKind.TRANSACTIONAL_ID, state.transactionalId()))
-                        .toList()));
+        return OrphanField.questionsIn(request).isPresent()
+                ? Permit.cluster(context, Operation.CLUSTER_ACTION)
+                : Permit.whole();
     }
 
     @Override
@@ -100,7 +94,16 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         Consumer<ListTransactionsResponse> whenListed = pattern == null || pattern.isEmpty()
                 ? responder::send
                 : listed -> sendMatching(context, pattern, listed, responder);
-        transactions.list(filter, outcomes -> whenListed.accept(merge(unknown, outcomes)), responder::fail);
+        transactions.list(
+                filter,
+                id -> context.access().sees(Operation.DESCRIBE, ResourceKind.TRANSACTIONAL_ID, id),
+                context.access(),
+                new Listing.Ending<>(
+                        listed -> whenListed.accept(new ListTransactionsResponse()
+                                .unknownStateFilters(unknown)
+                                .transactionStates(listed)),
+                        error -> whenListed.accept(failed(error)),
+                        responder::fail));
     }
 
     /** An invalid pattern is reported even if a coordinator has failed. */
@@ -132,25 +135,6 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         return listed.transactionStates(listed.transactionStates().stream()
                 .filter(state -> ids.contains(state.transactionalId()))
                 .toList());
-    }
-
-    /**
-     * Joins the lists of all coordinators on this broker. A coordinator that has just moved to another broker is left
-     * out, because that broker lists its transactions. Any other error fails the request. Otherwise, clients would take
-     * an incomplete list for a complete one.
-     */
-    private static ListTransactionsResponse merge(
-            List<String> unknownStates, List<Outcome<TransactionAnswer>> outcomes) {
-        List<ListTransactionsResponse.TransactionState> listed = new ArrayList<>();
-        for (Outcome<TransactionAnswer> outcome : outcomes) {
-            if (outcome instanceof Outcome.Reply<TransactionAnswer> reply) {
-                listed.addAll(((TransactionAnswer.Listed) reply.response()).states());
-            } else if (outcome instanceof Outcome.Reject<TransactionAnswer> reject
-                    && reject.error() != ErrorCode.NOT_COORDINATOR) {
-                return failed(reject.error());
-            }
-        }
-        return new ListTransactionsResponse().unknownStateFilters(unknownStates).transactionStates(listed);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.coordinator.group.GroupListing;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.runtime.Listing;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
@@ -15,6 +18,7 @@ import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,20 +43,15 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
      */
     Map<String, Map<TopicPartition, Progress>> progress(
             TopicsImage topics, Function<Set<TopicPartition>, Map<TopicPartition, Long>> logStarts) throws IOException {
-        List<Coordinators.Question<GroupCommand>> lists = coordinators.ledPartitions().stream()
-                .map(partition -> question(partition, new ListGroupsRequest()))
-                .toList();
         List<Coordinators.Question<GroupCommand>> fetches = new ArrayList<>();
         List<Coordinators.Question<GroupCommand>> shares = new ArrayList<>();
-        for (ListGroupsResponse list : ask(lists, ListGroupsResponse.class)) {
-            for (Groups.Listed group : Groups.in(list).value()) {
-                int partition = coordinators.partitionOf(group.id());
-                if (group.isShare()) {
-                    shares.add(question(partition, GroupOffsets.starts(List.of(group.id()))));
-                } else if (!group.id().equals(BackupMark.GROUP)) {
-                    // A backup lags in each topic between its runs, and would crowd out the real lags.
-                    fetches.add(question(partition, GroupOffsets.commits(List.of(group.id()))));
-                }
+        for (Groups.Listed group : all()) {
+            int partition = coordinators.partitionOf(group.id());
+            if (group.isShare()) {
+                shares.add(question(partition, GroupOffsets.starts(List.of(group.id()))));
+            } else if (!group.id().equals(BackupMark.GROUP)) {
+                // A backup lags in each topic between its runs, and would crowd out the real lags.
+                fetches.add(question(partition, GroupOffsets.commits(List.of(group.id()))));
             }
         }
         Map<String, Map<TopicPartition, Progress>> progress = new TreeMap<>();
@@ -67,6 +66,17 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
             GroupOffsets.in(answer).forEach((group, rows) -> progress.put(group, offsetsOf(rows.value())));
         }
         return progress;
+    }
+
+    private List<Groups.Listed> all() throws IOException {
+        CompletableFuture<List<ListedGroup>> listed = new CompletableFuture<>();
+        var ending = new Listing.Ending<ListedGroup>(
+                listed::complete, error -> listed.complete(List.of()), listed::completeExceptionally);
+        new Listing<>(coordinators, new GroupListing(new ListGroupsRequest(), id -> true), Access.UNLIMITED, ending)
+                .evenIfIncomplete()
+                .start();
+        return Groups.in(new ListGroupsResponse().groups(ShardAnswers.await(listed)))
+                .value();
     }
 
     /** The newest point of the backups, if this broker coordinates their group. */

@@ -44,6 +44,7 @@ public enum Kind {
     MIRROR_INCOMPLETE(Level.WARNING, "docs/mirrors.md#watch-it"),
     RESTORE_UNFINISHED(Level.WARNING, "docs/backups.md#restore"),
     RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),
+    REQUESTS_WAIT(Level.WARNING, "docs/limits.md#costly-requests"),
     SLOW_READERS(Level.WARNING, "docs/recovery.md#slow-readers"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
     RECORDS_TO_SALVAGE(Level.WARNING, "docs/mirrors.md#the-saved-records"),

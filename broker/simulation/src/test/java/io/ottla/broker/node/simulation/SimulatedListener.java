@@ -21,6 +21,7 @@ import io.ottla.broker.net.SimulatedPlaces;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerLoop;
+import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
@@ -162,6 +163,11 @@ final class SimulatedListener implements Server {
     @Override
     public void limit(ServerSettings.Connections limits) {
         // There are few connections.
+    }
+
+    @Override
+    public Optional<Sender> largestHolder() {
+        return Optional.empty();
     }
 
     @Override

@@ -42,6 +42,9 @@ public sealed interface GroupCommand {
      */
     record Audited(Request<?> request, GroupLines lines, boolean skipsProgress) implements GroupCommand {}
 
+    /** Lists the first {@code count} groups from an id on. The answer has no filter applied. */
+    record ListFrom(String firstId, int count) implements GroupCommand {}
+
     /** Deletes all offsets of a group, even while it has members. Only the control for tests asks for that. */
     record DropOffsets(String groupId) implements GroupCommand {}
 

@@ -50,6 +50,7 @@ record SignRules(int brokerId, Sign sign) {
             case RECORDS_REVERSED -> toSalvage();
             case MEMORY -> memory();
             case SLOW_READERS -> slowReaders();
+            case REQUESTS_WAIT -> requestsWait();
             case CONNECTIONS_FULL -> connectionsFull();
             case CLOCK -> clock();
             case DEFAULT_DIFFERS -> otherDefault();
@@ -190,6 +191,12 @@ record SignRules(int brokerId, Sign sign) {
                 .because("It is at its limit with " + crowd() + ". An application may leak them.")
                 .remedy("Restart that application, and let it close or share its clients. If all are needed, raise"
                         + " max.connections, and restart the broker with a higher 'ulimit -n'.");
+    }
+
+    private Finding requestsWait() {
+        return of(Kind.REQUESTS_WAIT, "Large requests wait for memory at " + broker())
+                .because("The largest holder is " + sign.detail() + ".")
+                .remedy("Let that client send fewer requests at once. Or restart the broker with a higher OTTLA_HEAP.");
     }
 
     private String crowd() {

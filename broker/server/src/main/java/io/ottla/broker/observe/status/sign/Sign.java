@@ -46,6 +46,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         SLOW_READERS,
         /** As {@link #SLOW_READERS}. */
         CONNECTIONS_FULL,
+        /** Large requests wait for memory. The detail names the sender that holds most. */
+        REQUESTS_WAIT,
         /** The detail is the reason for the doubt. */
         CLOCK,
         /** The detail describes a default for topics, and begins with its key. The amount is 1 if it is dynamic. */

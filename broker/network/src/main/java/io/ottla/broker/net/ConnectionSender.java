@@ -1,0 +1,36 @@
+package io.ottla.broker.net;
+
+import io.ottla.broker.net.session.Principal;
+import io.ottla.storage.budget.Sender;
+
+/**
+ * The sender of a connection's latest request. It changes only with a login or a new client id, so most requests reuse
+ * it. Any thread may ask.
+ */
+final class ConnectionSender {
+    private final ConnectionInfo info;
+    private volatile Known known;
+
+    private record Known(Principal principal, String clientId, Sender sender) {}
+
+    ConnectionSender(ConnectionInfo info) {
+        this.info = info;
+    }
+
+    Sender of(Principal principal, String clientId) {
+        Known last = known;
+        if (last == null
+                || !last.principal().equals(principal)
+                || !last.clientId().equals(clientId)) {
+            last = new Known(principal, clientId, info.senderOf(principal, clientId));
+            known = last;
+        }
+        return last.sender();
+    }
+
+    /** The likely sender of a request whose header has not been read yet. */
+    Sender expected(Principal principal) {
+        Known last = known;
+        return of(principal, last == null ? "" : last.clientId());
+    }
+}
