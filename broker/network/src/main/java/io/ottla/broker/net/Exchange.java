@@ -44,6 +44,8 @@ public final class Exchange {
     private volatile boolean isAnswerNear;
     private volatile boolean hasSocket;
     private volatile Answer answer;
+    /** Null unless a large response waits for the answers to earlier requests. */
+    private volatile Runnable encoding;
 
     Exchange(Connection connection, ByteBuf frame, Pipeline pipeline) {
         this.connection = connection;
@@ -329,7 +331,7 @@ public final class Exchange {
         int size = sizeOf(send.body());
         DirectSender direct = connection.direct();
         if (LargeResponses.isLarge(send.body(), size)) {
-            connection.costly().responses().encode(send, size, sender(), slowThreads(), connection, this::passToLoop);
+            sendLarge(send, size);
         } else if (hasSocket && direct.begin(send, size)) {
             Optional<Answer> rest = direct.send(send.body());
             answer = rest.orElse(SENT);
@@ -340,6 +342,30 @@ public final class Exchange {
             }
         } else {
             passToLoop(send);
+        }
+    }
+
+    /**
+     * Only the oldest request's response takes memory. A later response cannot leave before that one, so the two could
+     * wait for each other for ever.
+     */
+    private void sendLarge(Answer.Send send, int size) {
+        LargeResponses responses = connection.costly().responses();
+        Runnable work = () -> responses.encode(send, size, sender(), slowThreads(), connection, this::passToLoop);
+        if (pipeline == Pipeline.NONE) {
+            work.run();
+        } else {
+            encoding = work;
+            connection.answered();
+        }
+    }
+
+    /** Begins to encode a large response that has waited. Called while no earlier request is in flight. */
+    void beginEncoding() {
+        Runnable work = encoding;
+        if (work != null) {
+            encoding = null;
+            work.run();
         }
     }
 

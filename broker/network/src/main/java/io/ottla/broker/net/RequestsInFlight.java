@@ -77,6 +77,9 @@ final class RequestsInFlight {
 
     /** Removes and returns the oldest request if it has its answer; otherwise returns null. */
     Exchange takeAnswered() {
+        if (!exchanges.isEmpty()) {
+            exchanges.peek().beginEncoding();
+        }
         Exchange oldest = exchanges.peek();
         return oldest != null && oldest.answer() != null ? exchanges.remove() : null;
     }

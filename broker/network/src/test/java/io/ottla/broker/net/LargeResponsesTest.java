@@ -66,6 +66,40 @@ class LargeResponsesTest {
         }
     }
 
+    @Test
+    void aLaterResponseDoesNotTakeTheMemoryOfAnEarlierOne() throws Exception {
+        try (TestServer server = new TestServer(limits(600_000));
+                FrameClient client = server.connect()) {
+            client.sendTogether(List.of("first", "second"));
+            Exchange first = server.next();
+            Exchange second = server.next();
+
+            second.answer(RawResponse.of(LARGE));
+            first.answer(RawResponse.of(LARGE));
+
+            assertThat(client.read()).hasSameSizeAs(LARGE);
+            assertThat(client.read()).hasSameSizeAs(LARGE);
+        }
+    }
+
+    @Test
+    void aResponseBehindAnUnansweredRequestLeavesTheMemoryToOthers() throws Exception {
+        try (TestServer server = new TestServer(limits(600_000));
+                FrameClient waiting = server.connect()) {
+            waiting.sendTogether(List.of("first", "second"));
+            Exchange first = server.next();
+            server.next().answer(RawResponse.of(LARGE));
+
+            try (FrameClient other = ask(server, "other", LARGE)) {
+                assertThat(other.read()).hasSameSizeAs(LARGE);
+            } finally {
+                first.answer(RawResponse.of("late"));
+            }
+            assertThat(waiting.readText()).isEqualTo("late");
+            assertThat(waiting.read()).hasSameSizeAs(LARGE);
+        }
+    }
+
     /** Has room for one large response. All responses together never reach their limit. */
     private static InFlightLimits limits(long stalledMs) {
         return new InFlightLimits(100, 1L << 30, 1L << 30, 3L * LARGE.length, stalledMs);
