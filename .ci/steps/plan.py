@@ -57,6 +57,7 @@ GROUPS = [
     Group("secured-cluster", "accidents.SecuredCluster"),
     Group("other-accidents", "compat.accidents.* bench.soak.*"),
     Group("volume", "bench.volume.*"),
+    Group("costly-requests", "bench.greedy.* budget.CostlyRoutes budget.StalledConnections", places=PLACES),
     Group("transactions", "compat.transactions.*"),
     Group("streams", "compat.streams.*"),
     Group("groups", "compat.groups.* compat.share.*"),

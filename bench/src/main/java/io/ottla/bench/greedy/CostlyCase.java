@@ -55,7 +55,8 @@ record CostlyCase(String name, Supplier<List<Frame>> frames, boolean readsRespon
             ((ApiVersionsResponse) client.ask(new ApiVersionsRequestData(), 2))
                     .data().apiKeys().stream()
                             .filter(offered -> ApiKeys.hasId(offered.apiKey()))
-                            .sorted(Comparator.comparingInt(offered -> DELETING.indexOf(ApiKeys.forId(offered.apiKey()))))
+                            .sorted(Comparator.comparingInt(
+                                    offered -> DELETING.indexOf(ApiKeys.forId(offered.apiKey()))))
                             .forEach(offered -> {
                                 ApiKeys api = ApiKeys.forId(offered.apiKey());
                                 Supplier<List<Frame>> wide =
@@ -175,7 +176,11 @@ record CostlyCase(String name, Supplier<List<Frame>> frames, boolean readsRespon
                 of("Fetch of all partitions", fetch(0), 12),
                 of("Fetch of all partitions", fetch(0), 12).unread(),
                 of("Fetch that waits", fetch(2_000), 12),
-                of("Produce that unpacks to 50 MB", packedZeros(), 9));
+                of("Produce to all partitions", produce(0, FullNode.LARGE_TOPIC_PARTITIONS, Compression.NONE, 1, 1), 9),
+                of(
+                        "Produce that unpacks to 50 MB",
+                        produce(1, 1, Compression.gzip().build(), 50, 1 << 20),
+                        9));
     }
 
     private static ApiMessage fetch(int waitMs) {
@@ -194,15 +199,20 @@ record CostlyCase(String name, Supplier<List<Frame>> frames, boolean readsRespon
                 .setTopics(List.of(topic));
     }
 
-    private static ApiMessage packedZeros() {
-        SimpleRecord zeros = new SimpleRecord(System.currentTimeMillis(), new byte[1 << 20]);
-        MemoryRecords batch = MemoryRecords.withRecords(
-                Compression.gzip().build(), each(0, 50, any -> zeros).toArray(SimpleRecord[]::new));
+    private static ApiMessage produce(int topic, int partitions, Compression codec, int records, int recordBytes) {
+        SimpleRecord zeros = new SimpleRecord(System.currentTimeMillis(), new byte[recordBytes]);
+        MemoryRecords batch =
+                MemoryRecords.withRecords(codec, each(0, records, any -> zeros).toArray(SimpleRecord[]::new));
         var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(10_000);
         request.topicData()
                 .add(new ProduceRequestData.TopicProduceData()
-                        .setName(FullNode.topic(1))
-                        .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData().setRecords(batch))));
+                        .setName(FullNode.topic(topic))
+                        .setPartitionData(each(
+                                0,
+                                partitions,
+                                index -> new ProduceRequestData.PartitionProduceData()
+                                        .setIndex(index)
+                                        .setRecords(batch))));
         return request;
     }
 }

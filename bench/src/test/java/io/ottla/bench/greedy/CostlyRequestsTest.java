@@ -3,6 +3,7 @@ package io.ottla.bench.greedy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Guarantee;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends each API its most costly requests, from 200 clients at once, to a node with the default heap and a full budget. */
+@Guarantee("careless-clients")
 @Tag("long")
 @Timeout(3_600)
 class CostlyRequestsTest {

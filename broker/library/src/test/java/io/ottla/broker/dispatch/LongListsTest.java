@@ -4,17 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.FrameClient;
+import io.ottla.testkit.Await;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.FindCoordinatorRequest;
+import io.ottla.wire.message.FindCoordinatorResponse;
+import io.ottla.wire.message.InitProducerIdRequest;
+import io.ottla.wire.message.InitProducerIdResponse;
+import io.ottla.wire.message.JoinGroupRequest;
+import io.ottla.wire.message.JoinGroupResponse;
+import io.ottla.wire.message.ListGroupsRequest;
+import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.message.ListTransactionsRequest;
+import io.ottla.wire.message.ListTransactionsResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,41 +34,77 @@ import org.junit.jupiter.api.Timeout;
 @Tag("full")
 @Timeout(300)
 class LongListsTest {
+    private static final int TIMEOUT_MS = 900_000;
+
     /** Some names begin with others, such as n1 and n10. */
     private static final List<String> NAMES =
-            IntStream.range(0, 4_300).mapToObj(index -> "n" + index).toList();
+            IntStream.range(0, 4_300).mapToObj(index -> "n" + index).sorted().toList();
 
-    @Test
-    void eachGroupAndEachTransactionalIdIsListedOnce() throws ExecutionException, InterruptedException {
-        Settings settings = Settings.builder()
+    private static Ottla broker;
+    private static FrameClient client;
+
+    @BeforeAll
+    static void start() throws IOException {
+        broker = Ottla.start(Settings.builder()
                 .temporaryData()
                 .set("listeners", "PLAINTEXT://localhost:0")
-                .set("offsets.topic.num.partitions", "50")
+                .set("offsets.topic.num.partitions", "5")
+                .set("group.initial.rebalance.delay.ms", "0")
                 .set("transaction.state.log.num.partitions", "1")
-                .build();
-        try (Ottla broker = Ottla.start(settings);
-                Admin admin = Admin.create(
-                        Map.of("bootstrap.servers", broker.bootstrapServers(), "default.api.timeout.ms", 240_000))) {
-            admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get();
-            var offsets = Map.of(new TopicPartition("t", 0), new OffsetAndMetadata(0));
-            for (int first = 0; first < NAMES.size(); first += 100) {
-                List<String> some = NAMES.subList(first, first + 100);
-                KafkaFuture.allOf(some.stream()
-                                .map(name -> admin.alterConsumerGroupOffsets(name, offsets)
-                                        .all())
-                                .toArray(KafkaFuture<?>[]::new))
-                        .get();
-                admin.fenceProducers(some).all().get();
-            }
+                .build());
+        client = new FrameClient(
+                new InetSocketAddress("localhost", broker.endpoints().getFirst().port()));
+    }
 
-            assertThat(admin.listGroups().all().get().stream()
-                            .map(GroupListing::groupId)
-                            .sorted())
-                    .containsExactlyElementsOf(NAMES.stream().sorted().toList());
-            assertThat(admin.listTransactions().all().get().stream()
-                            .map(TransactionListing::transactionalId)
-                            .sorted())
-                    .containsExactlyElementsOf(NAMES.stream().sorted().toList());
+    @AfterAll
+    static void stop() throws IOException {
+        client.close();
+        broker.close();
+    }
+
+    @Test
+    void eachGroupIsListedOnce() {
+        ask(new FindCoordinatorRequest().key("any"), 3, FindCoordinatorResponse::read);
+        for (String name : NAMES) {
+            JoinGroupRequest join = new JoinGroupRequest()
+                    .groupId(name)
+                    .protocolType("any")
+                    .sessionTimeoutMs(TIMEOUT_MS)
+                    .rebalanceTimeoutMs(TIMEOUT_MS)
+                    .protocols(List.of(new JoinGroupRequest.JoinGroupRequestProtocol()
+                            .name("any")
+                            .metadata(ByteBuffer.allocate(0))));
+            Await.until(() -> ask(join, 3, JoinGroupResponse::read).errorCode() == 0);
+        }
+
+        assertThat(ask(new ListGroupsRequest(), 5, ListGroupsResponse::read).groups().stream()
+                        .map(ListGroupsResponse.ListedGroup::groupId)
+                        .sorted()
+                        .toList())
+                .isEqualTo(NAMES);
+    }
+
+    @Test
+    void eachTransactionalIdIsListedOnce() {
+        ask(new FindCoordinatorRequest().key("any").keyType((byte) 1), 3, FindCoordinatorResponse::read);
+        for (String name : NAMES) {
+            var init = new InitProducerIdRequest().transactionalId(name).transactionTimeoutMs(TIMEOUT_MS);
+            Await.until(() -> ask(init, 4, InitProducerIdResponse::read).errorCode() == 0);
+        }
+
+        assertThat(ask(new ListTransactionsRequest(), 2, ListTransactionsResponse::read).transactionStates().stream()
+                        .map(ListTransactionsResponse.TransactionState::transactionalId)
+                        .toList())
+                .isEqualTo(NAMES);
+    }
+
+    private static <R> R ask(ApiMessage request, int version, Calls.ResponseReader<R> reader) {
+        ApiKey api = ApiKey.find(request.apiKey());
+        try {
+            client.send(Calls.request(api, version, 1, request));
+            return Calls.response(client.read(), api, version, 1, reader);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -41,12 +41,20 @@ public final class Dispatcher implements RequestHandler {
     private final HandlerTable handlers;
     private final Authorizer authorizer;
     private final RequestQuota quota;
+    private final Runnable awaitShards;
     private final RequestHeap heap = new RequestHeap(Runtime.getRuntime().maxMemory());
     private final Map<ApiKey, WireReader.ElementCost> elementCosts = new EnumMap<>(ApiKey.class);
     private final Map<ApiKey, RequestMetrics> metrics = new EnumMap<>(ApiKey.class);
 
+    /** @param awaitShards waits until the shards have finished the messages sent so far, or for a short time */
     public Dispatcher(
-            HandlerTable handlers, Authorizer authorizer, RequestQuota quota, Metrics metrics, RequestProbe probe) {
+            HandlerTable handlers,
+            Authorizer authorizer,
+            RequestQuota quota,
+            Metrics metrics,
+            RequestProbe probe,
+            Runnable awaitShards) {
+        this.awaitShards = awaitShards;
         this.handlers = handlers;
         this.authorizer = authorizer;
         this.quota = quota;
@@ -190,7 +198,10 @@ public final class Dispatcher implements RequestHandler {
             exchange.releaseFrame();
         }
         if (RequestHeap.isSlow(bytes.cost(), responseBytes)) {
-            exchange.offload(() -> admit(exchange, handler, context, request, System.nanoTime()));
+            exchange.offload(() -> {
+                admit(exchange, handler, context, request, System.nanoTime());
+                keepThreadWhileShardsWork(bytes);
+            });
         } else {
             admit(exchange, handler, context, request, begunNs);
         }
@@ -207,6 +218,17 @@ public final class Dispatcher implements RequestHandler {
             exchange.releaseFrame();
         }
         admit(exchange, handler, context, request, begunNs);
+        keepThreadWhileShardsWork(bytes);
+    }
+
+    /**
+     * A shard takes its messages in their order. If a request with many elements gave its thread back at once, dozens of
+     * such requests could wait at the shard, ahead of another client's write.
+     */
+    private void keepThreadWhileShardsWork(WireReader request) {
+        if (RequestHeap.hasManyElements(request.cost())) {
+            awaitShards.run();
+        }
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> Reply<Q, R> reply(

@@ -57,6 +57,10 @@ final class RequestHeap {
 
     /** True if a request with these costs would delay the other connections of an I/O loop. */
     static boolean isSlow(long elementBytes, long responseBytes) {
-        return elementBytes >= SLOW_ELEMENT_BYTES || responseBytes >= SLOW_RESPONSE_BYTES;
+        return hasManyElements(elementBytes) || responseBytes >= SLOW_RESPONSE_BYTES;
+    }
+
+    static boolean hasManyElements(long elementBytes) {
+        return elementBytes >= SLOW_ELEMENT_BYTES;
     }
 }

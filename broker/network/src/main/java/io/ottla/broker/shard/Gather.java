@@ -26,7 +26,7 @@ import java.util.function.IntFunction;
  * the home shard.
  */
 public final class Gather<A> {
-    /** So many items take a few milliseconds. */
+    /** So many items usually take a few milliseconds. A step of costly items ends earlier. */
     private static final int STEP_ITEMS = 1_000;
 
     private final List<A> answers;
@@ -55,10 +55,12 @@ public final class Gather<A> {
     }
 
     private static <A> void step(ItemWork<A> work, ShardTurn turn, Part<A> part, int firstIndex) {
-        int endIndex = Math.min(part.size, firstIndex + STEP_ITEMS);
-        for (int index = firstIndex; index < endIndex; index++) {
-            work.start(turn, part, part.place(index));
-        }
+        long endMs = turn.exactSteadyMs() + Shard.BURST_MS_MAX;
+        int index = firstIndex;
+        do {
+            work.start(turn, part, part.place(index++));
+        } while (index < part.size && index < firstIndex + STEP_ITEMS && turn.exactSteadyMs() < endMs);
+        int endIndex = index;
         if (endIndex < part.size) {
             part.shard.sendEvenIfFull(new PartMessage<>(part, (later, same) -> step(work, later, same, endIndex)));
         }

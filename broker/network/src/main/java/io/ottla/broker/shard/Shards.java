@@ -5,6 +5,8 @@ import io.ottla.broker.metrics.Metrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -77,6 +79,17 @@ public final class Shards implements AutoCloseable {
     public void admitVisitors(Shard shard, boolean admits) {
         if (!threads.isEmpty()) {
             threads.get(shard.index()).admitVisitors(admits);
+        }
+    }
+
+    /** Waits until each shard has finished the messages sent so far, or until {@code patience} is over. */
+    public void awaitMessages(Duration patience) {
+        CountDownLatch left = new CountDownLatch(shards.size());
+        shards.forEach(shard -> shard.sendEvenIfFull(turn -> turn.atEndOfBurst(end -> left.countDown())));
+        try {
+            boolean unused = left.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * For tests: a server that answers requests with the given handlers. Listens on a free port of the loopback address.
@@ -21,6 +22,7 @@ public final class DispatchServer implements AutoCloseable {
     private static final ListenAddress PLAIN = new ListenAddress("PLAINTEXT", "127.0.0.1", 0);
 
     private final MetricsRegistry metrics = new MetricsRegistry();
+    private final AtomicInteger shardWaits = new AtomicInteger();
     private final NetworkServer server;
 
     public DispatchServer(List<ApiHandler<?, ?>> handlers) throws IOException {
@@ -49,7 +51,8 @@ public final class DispatchServer implements AutoCloseable {
                 new ServerSettings.Connections(
                         NO_LIMIT, NO_LIMIT, Map.of(), NO_LIMIT, -1, ServerSettings.ListenerLimits.NONE),
                 new ServerSettings.Requests(1 << 20, -1));
-        Dispatcher dispatcher = new Dispatcher(handlers, Authorizer.NONE, quota, metrics, RequestProbe.NONE);
+        Dispatcher dispatcher = new Dispatcher(
+                handlers, Authorizer.NONE, quota, metrics, RequestProbe.NONE, shardWaits::incrementAndGet);
         this.server = NetworkServer.bind(List.of(listener), settings, dispatcher, () -> false, metrics);
         server.accept();
     }
@@ -68,6 +71,11 @@ public final class DispatchServer implements AutoCloseable {
                 .filter(sample -> value.equals(sample.name().labels().get(label)))
                 .mapToLong(sample -> ((Sample.Count) sample).sum())
                 .sum();
+    }
+
+    /** How often a request has kept its thread until the shards were done. */
+    int shardWaits() {
+        return shardWaits.get();
     }
 
     public long connectionsAccepted() {

@@ -3,11 +3,13 @@ package io.ottla.broker.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.FrameClient;
+import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -87,6 +89,24 @@ class ResponseCostTest {
         assertThat(calls.take().name()).isEqualTo("late");
         second.answer();
         assertThat(calls.take().name()).isEqualTo("third");
+    }
+
+    @Test
+    void onlyARequestWithManyElementsKeepsItsThreadWhileTheShardsWork() throws Exception {
+        send("greedy", "costly");
+        calls.take().answer();
+        clients.getLast().read();
+
+        clients.getLast()
+                .send(Calls.request(
+                        ApiKey.LIST_GROUPS,
+                        VERSION,
+                        2,
+                        new ListGroupsRequest().statesFilter(Collections.nCopies(1_000, "cheap"))));
+
+        calls.take().answer();
+        Await.until(() -> server.shardWaits() > 0);
+        assertThat(server.shardWaits()).isOne();
     }
 
     /** The server has one I/O loop. So it has read all earlier requests when it serves the second of two cheap ones. */

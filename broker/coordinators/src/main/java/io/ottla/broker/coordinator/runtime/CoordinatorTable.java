@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -12,6 +13,7 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,19 +48,41 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
      * @param partitions tells the present number of the topic's partitions
      */
     void beginCensus(IntSupplier partitions, ShardTurn turn) {
-        turn.timers().at(turn.nowMs() + CENSUS_INTERVAL_MS, nowMs -> {
-            Map<MetricName, Long> counts = new HashMap<>();
-            for (Coordinator<C, E, R> coordinator : coordinators.values()) {
+        turn.timers()
+                .at(
+                        turn.nowMs() + CENSUS_INTERVAL_MS,
+                        nowMs -> new Census(List.copyOf(coordinators.values()).iterator(), partitions).deliver(turn));
+    }
+
+    /** Counts one coordinator at a time, so that the shard's other messages need not wait for all. */
+    private final class Census implements ShardMessage {
+        private final Iterator<Coordinator<C, E, R>> left;
+        private final IntSupplier partitions;
+        private final Map<MetricName, Long> counts = new HashMap<>();
+        private long stranded;
+
+        private Census(Iterator<Coordinator<C, E, R>> left, IntSupplier partitions) {
+            this.left = left;
+            this.partitions = partitions;
+        }
+
+        @Override
+        public void deliver(ShardTurn turn) {
+            if (left.hasNext()) {
+                Coordinator<C, E, R> coordinator = left.next();
                 coordinator.census().forEach((name, count) -> counts.merge(name, count, Long::sum));
+                stranded += coordinator.strandedKeys(partitions.getAsInt());
+            }
+            if (left.hasNext()) {
+                table.shard().sendEvenIfFull(this);
+                return;
             }
             metrics.found(table.shard().index(), counts);
-            strandedKeys = coordinators.values().stream()
-                    .mapToLong(coordinator -> coordinator.strandedKeys(partitions.getAsInt()))
-                    .sum();
+            strandedKeys = stranded;
             if (!stopped) {
                 beginCensus(partitions, turn);
             }
-        });
+        }
     }
 
     /** As of the last census. Any thread may call this. */

@@ -40,6 +40,9 @@ final class SocketServer implements Server, RequestHandler {
     /** While a shard has more queued messages than this, no requests are read. */
     private static final int SHARD_BACKLOG_MAX = Threads.SHARD_INBOX_CAPACITY / 2;
 
+    /** A shard whose disk hangs must not take the threads of slow requests for good. */
+    private static final Duration SHARD_PATIENCE = Duration.ofMillis(500);
+
     private final Optional<Shards> shards;
     private final Metrics metrics;
     private final NetworkServer server;
@@ -67,6 +70,10 @@ final class SocketServer implements Server, RequestHandler {
             }
         }
         return false;
+    }
+
+    private void awaitShards() {
+        shards.ifPresent(all -> all.awaitMessages(SHARD_PATIENCE));
     }
 
     @Override
@@ -97,7 +104,7 @@ final class SocketServer implements Server, RequestHandler {
 
     @Override
     public void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota) {
-        dispatcher = new Dispatcher(handlers, authorizer, quota, metrics, probe);
+        dispatcher = new Dispatcher(handlers, authorizer, quota, metrics, probe, this::awaitShards);
         handler = dispatcher;
     }
 
