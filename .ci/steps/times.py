@@ -20,9 +20,8 @@ TIMES = ".ci/saved/times.tsv"
 HEADER = "kind\tname\twall_s\tcpu_s\n"
 STEP, QUICK, FULL = "step", "quick", "full"
 
-# A run may take 20 minutes, even on a day when the machine is this much slower than on the day of the record.
-SLOW_DAY = 1.7
-BUDGET_S = round(20 * 60 / SLOW_DAY)
+# The record is from a slow day of its machine, and later times are scaled to it.
+BUDGET_S = 20 * 60
 CORES = 2
 # A class that takes longer belongs to the full tier. So a new class of the quick tier can wait for its record.
 QUICK_CLASS_S = 2
@@ -130,7 +129,7 @@ def verdict(work: Work, times: dict[Key, Time]) -> tuple[bool, str]:
         more = f" and {len(names) - 10} more" if len(names) > 10 else ""
         return False, f"{TIMES} has no time for {', '.join(names[:10])}{more}. {ADVICE}"
     seconds = work.seconds(times)
-    text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s, or 20 minutes on a slow day"
+    text = f"by {TIMES}, .ci/run takes {seconds:.0f} s, and its budget is {BUDGET_S} s"
     if seconds <= BUDGET_S:
         return True, text
     slowest = sorted(work.full_classes(), key=lambda name: -times[FULL, name].wall_s)[:10]
