@@ -18,6 +18,7 @@ public final class SharedLimit {
     private final AtomicLong usedOfLimit = new AtomicLong();
     private final AtomicLong usedOfReserve = new AtomicLong();
     private final Holdings<String> origins = new Holdings<>();
+    private final Holdings<String> originsInReserve = new Holdings<>();
     private final Holdings<Sender> senders = new Holdings<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
 
@@ -77,6 +78,10 @@ public final class SharedLimit {
     }
 
     private boolean takeFromReserve(Claim claim) {
+        // A client can take a new id for each connection, and would leave nothing to other addresses.
+        if (4 * (originsInReserve.of(claim.sender().origin()) + claim.amount()) > 3 * reserve) {
+            return false;
+        }
         long wouldHold = senders.of(claim.sender()) + claim.amount();
         long used;
         do {
@@ -90,7 +95,7 @@ public final class SharedLimit {
 
     /** Returns false if another thread has just withdrawn the claim. */
     private boolean hold(Claim claim, Claim.State place) {
-        count(claim.sender(), claim.amount());
+        count(claim.sender(), claim.amount(), place);
         boolean isHeld = claim.grant(place);
         if (!isHeld) {
             giveBack(claim, place);
@@ -98,7 +103,10 @@ public final class SharedLimit {
         return isHeld;
     }
 
-    private void count(Sender sender, long amount) {
+    private void count(Sender sender, long amount, Claim.State place) {
+        if (place == Claim.State.IN_RESERVE) {
+            originsInReserve.add(sender.origin(), amount);
+        }
         origins.add(sender.origin(), amount);
         senders.add(sender, amount);
     }
@@ -107,7 +115,7 @@ public final class SharedLimit {
         if (place == Claim.State.ENDED) {
             return;
         }
-        count(claim.sender(), -claim.amount());
+        count(claim.sender(), -claim.amount(), place);
         (place == Claim.State.IN_LIMIT ? usedOfLimit : usedOfReserve).addAndGet(-claim.amount());
         if (isAwaited()) {
             owner.run(this::serveWaiting);

@@ -8,6 +8,7 @@
  * </pre>
  *
  * <p>A sender that is alone can hold the whole limit. The reserve lies beyond the limit, so the small claims of other
- * senders need not wait until that sender gives something back.
+ * senders need not wait until that sender gives something back. All senders of one address get three quarters of the
+ * reserve at most.
  */
 package io.ottla.broker.net.share;

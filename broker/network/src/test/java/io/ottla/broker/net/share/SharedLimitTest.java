@@ -40,6 +40,19 @@ class SharedLimitTest {
     }
 
     @Test
+    void theClientIdsOfOneAddressLeaveAPartOfTheReserve() {
+        hold(GREEDY, 100);
+        List<Claim> held = new ArrayList<>();
+        for (int id = 0; id < 20; id++) {
+            limit.take(Sender.withoutLogin("10.0.0.7", "admin-" + id), 1).ifPresent(held::add);
+        }
+
+        assertThat(limit.take(OTHER, 2)).isPresent();
+        held.forEach(Claim::end);
+        assertThat(limit.take(Sender.withoutLogin("10.0.0.7", "admin-0"), 9)).isPresent();
+    }
+
+    @Test
     void theSenderThatHoldsLeastIsServedFirst() {
         Claim first = hold(GREEDY, 50);
         hold(GREEDY, 50);
