@@ -185,7 +185,7 @@ public final class Dispatcher implements RequestHandler {
             return;
         }
         long responseBytes = handlers.cost().bytesOf(handler.key(), context.apiVersion(), request);
-        long heapBytes = Math.min(heap.bytesMax(), bytes.cost() + responseBytes);
+        long heapBytes = heap.partFor(bytes.cost(), responseBytes);
         if (RequestHeap.counts(heapBytes)) {
             Optional<Claim> held = heap.limit().take(exchange.sender(), heapBytes);
             if (held.isEmpty()) {

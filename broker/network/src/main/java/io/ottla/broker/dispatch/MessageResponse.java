@@ -7,6 +7,8 @@ import io.ottla.wire.header.ResponseHeader;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.EncodedMessage;
 import io.ottla.wire.io.Encoder;
+import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.ShareFetchResponse;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 
@@ -21,6 +23,23 @@ public record MessageResponse(ApiKey key, int version, int correlationId, ApiMes
     @Override
     public int externalSize() {
         return message.externalSize(version);
+    }
+
+    @Override
+    public boolean hasRecords() {
+        if (message instanceof FetchResponse fetched) {
+            return fetched.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .anyMatch(partition ->
+                            partition.records() != null && partition.records().sizeInBytes() > 0);
+        }
+        if (message instanceof ShareFetchResponse fetched) {
+            return fetched.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .anyMatch(partition ->
+                            partition.records() != null && partition.records().sizeInBytes() > 0);
+        }
+        return key == ApiKey.FETCH_SNAPSHOT || externalSize() > 0;
     }
 
     @Override

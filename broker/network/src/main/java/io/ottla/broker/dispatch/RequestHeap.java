@@ -40,6 +40,14 @@ final class RequestHeap {
         return bytesMax;
     }
 
+    /**
+     * The part of the limit for a request. An estimate raises it to three quarters at most. A larger part would not get
+     * free while any long poll holds a little, and would keep the requests behind it waiting.
+     */
+    long partFor(long elementBytes, long responseBytes) {
+        return Math.max(elementBytes, Math.min(elementBytes + responseBytes, bytesMax / 4 * 3));
+    }
+
     SharedLimit limit() {
         return limit;
     }

@@ -211,7 +211,11 @@ public final class Exchange {
             holdNext();
         }
         wait = new HeapWait(limit, connection.costly().waits(), whenLate);
-        heap = limit.await(sender(), bytes, held -> slowThreads().execute(() -> connection.handle(this, work)));
+        heap = limit.await(sender(), bytes, held -> {
+            // The work may begin before this call returns.
+            heap = held;
+            slowThreads().execute(() -> connection.handle(this, work));
+        });
     }
 
     /**

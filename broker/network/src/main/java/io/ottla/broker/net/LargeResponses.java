@@ -38,10 +38,9 @@ final class LargeResponses {
         ByteBufAllocator allocator();
     }
 
-    /** Records in files take no memory, so a response with such records is never large. */
+    /** A response with records never counts: its size has a limit, it is only copied, and Raft must not wait for it. */
     static boolean isLarge(ResponseBody body, int size) {
-        return size >= (SlowRequestThreads.isCaller() ? OF_SLOW_THREAD_BYTES_MIN : BYTES_MIN)
-                && body.externalSize() == 0;
+        return size >= (SlowRequestThreads.isCaller() ? OF_SLOW_THREAD_BYTES_MIN : BYTES_MIN) && !body.hasRecords();
     }
 
     /** @param whenEncoded gets the answer that takes the place of {@code send} */

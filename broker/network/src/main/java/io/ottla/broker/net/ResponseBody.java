@@ -12,6 +12,11 @@ public interface ResponseBody {
     /** The size of the record data that is sent from files, in bytes. */
     int externalSize();
 
+    /** True if the response carries records, in files or in memory. */
+    default boolean hasRecords() {
+        return externalSize() > 0;
+    }
+
     /**
      * Encodes the response, with its size in front.
      *

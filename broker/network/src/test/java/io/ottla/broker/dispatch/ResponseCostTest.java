@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -107,6 +110,27 @@ class ResponseCostTest {
         calls.take().answer();
         Await.until(() -> server.shardWaits() > 0);
         assertThat(server.shardWaits()).isOne();
+    }
+
+    @Test
+    void anEstimateNeverAsksForTheWholeHeapOfRequests() {
+        RequestHeap heap = new RequestHeap(300);
+
+        assertThat(heap.partFor(10, 1_000)).isEqualTo(75);
+        assertThat(heap.partFor(90, 1_000)).isEqualTo(90);
+    }
+
+    @Test
+    void recordsInMemoryCountAsRecords() {
+        var partition = new FetchResponse.PartitionData();
+        var fetched = new FetchResponse()
+                .responses(List.of(new FetchResponse.FetchableTopicResponse().partitions(List.of(partition))));
+        MessageResponse response = new MessageResponse(ApiKey.FETCH, 12, 1, fetched);
+        assertThat(response.hasRecords()).isFalse();
+
+        partition.records(new BufferRecords(ByteBuffer.allocate(100)));
+
+        assertThat(response.hasRecords()).isTrue();
     }
 
     /** The server has one I/O loop. So it has read all earlier requests when it serves the second of two cheap ones. */
