@@ -21,6 +21,7 @@ import io.ottla.broker.observe.console.schema.SchemaSight;
 import io.ottla.broker.observe.console.schema.SubjectPages;
 import io.ottla.broker.observe.console.search.Remainder;
 import io.ottla.broker.observe.console.setting.Configured;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
@@ -109,8 +110,7 @@ final class Api {
     private final Semaphore asking = new Semaphore(4, true);
 
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
-    Api(ClusterClient.Home home, OwnFacts own, Writes writes, Executor threads, LongSupplier clockMs) {
-
+    Api(ClusterClient.Home home, OwnFacts own, Writes writes, Executor threads, LongSupplier clockMs, Copies copies) {
         this.home = home;
         this.findings = own.findings();
         this.queues = own.queues();
@@ -121,7 +121,7 @@ final class Api {
         this.metrics = own.metrics();
         this.writes = writes;
         this.clockMs = clockMs;
-        this.watch = new Watch(home, own.metrics(), threads, clockMs);
+        this.watch = new Watch(home, own.metrics(), threads, clockMs, copies.newCopy());
         this.checkups = new Checkups(known -> Checkups.survey(home, known), threads, clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -47,6 +48,12 @@ final class Census implements AutoCloseable {
     /** {@link #renewEnds} leaves out topics with more partitions than this, because it may run every second. */
     private static final int RENEWED_PARTITIONS_MAX = 100;
 
+    /** Estimates of the memory that a snapshot and the rates take, without names. */
+    private static final int TOPIC_BYTES = 200;
+
+    private static final int PARTITION_BYTES = 400;
+
+    private final Copies.Copy copy;
     private final ClusterClient client;
     private final GroupCensus groups;
     private final RateWindow<TopicPartition> endOffsets = new RateWindow<>();
@@ -61,16 +68,17 @@ final class Census implements AutoCloseable {
 
     private record Silence(String why, long untilMs) {}
 
-    Census(ClusterClient.Home home) {
+    Census(ClusterClient.Home home, Copies.Copy copy) {
+        this.copy = copy;
         this.client = new ClusterClient(home);
         this.sight = Snapshot.Sight.atFirst(home);
-        this.groups = new GroupCensus(client, AGES_OF_ROUND);
+        this.groups = new GroupCensus(client, AGES_OF_ROUND, copy);
     }
 
     /** @throws IOException when this console's own broker does not answer */
     Snapshot take(long nowMs) throws IOException {
         unreachable.values().removeIf(silence -> silence.untilMs() <= nowMs);
-        MetadataResponse metadata = Topics.all(client);
+        MetadataResponse metadata = copy.list(() -> Topics.all(client), Census::bytesOf);
         Map<TopicPartition, Long> ends = ends(metadata, nowMs);
         endOffsets.add(nowMs, ends);
         boolean isRefused = !sight.hasCluster() && !sight.equals(Snapshot.Sight.UNKNOWN);
@@ -97,6 +105,12 @@ final class Census implements AutoCloseable {
                 reasons(brokers),
                 found.missing().isEmpty() ? silentCoordinators(metadata, topics) : found.missing(),
                 sight);
+    }
+
+    private static long bytesOf(MetadataResponse metadata) {
+        return metadata.topics().stream()
+                .mapToLong(topic -> TOPIC_BYTES + topic.name().length() + (long) PARTITION_BYTES * topic.partitions().size())
+                .sum();
     }
 
     /** The reason why some coordinators of groups could not be asked; empty if all were. */

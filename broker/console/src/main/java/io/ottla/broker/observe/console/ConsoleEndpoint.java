@@ -3,18 +3,21 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.http.HttpPort;
+import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -64,6 +67,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Optional<SaslSettings> logins;
     private final Capacity capacity;
     private final LiveAnswers live;
+    private final Copies copies = new Copies(Runtime.getRuntime().maxMemory());
 
     /**
      * A census asks the brokers hundreds of times. On a virtual thread, it would wait each time behind the requests of
@@ -265,7 +269,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (needsLogin && path.equals(Entrance.LOGOUT)) {
             return Answer.json(OK, entrance().logOut(exchange));
         }
-        turn.belongTo(needsLogin ? entrance().userOf(exchange) : Browser.address(exchange));
+        turn.belongTo(needsLogin ? chargedUser(exchange) : Browser.address(exchange));
         if (LiveAnswers.isLive(exchange)) {
             turn.take();
             return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
@@ -280,6 +284,17 @@ public final class ConsoleEndpoint implements AutoCloseable {
         // A file costs so little that it needs no turn. So the form loads during a flood of wrong passwords.
         PageFile file = PageFile.read(exchange.method(), path);
         return new Answer(OK, file.type(), file.content());
+    }
+
+    /** Finds the user, and lets the port count the connection as this user's. Behind a proxy, all have one address. */
+    private Sender chargedUser(HttpExchange exchange) throws Refusal, IOException {
+        Sender user = entrance().userOf(exchange);
+        try {
+            exchange.chargeTo(user);
+        } catch (HttpRefusal e) {
+            throw new Refusal(e.status(), e.getMessage());
+        }
+        return user;
     }
 
     private byte[] ask(HttpExchange exchange, String path, Turn turn) throws Exception {
@@ -311,7 +326,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api newApi(ClusterClient.Home home) {
-        return new Api(home, serving.get().own(), serving.get().writes(), watches, clockMs);
+        return new Api(home, serving.get().own(), serving.get().writes(), watches, clockMs, copies);
     }
 
     private Serving serving() throws Refusal {

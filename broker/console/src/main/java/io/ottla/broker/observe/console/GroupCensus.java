@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.offset.Losses;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.lag.Position;
@@ -45,6 +46,14 @@ final class GroupCensus implements AutoCloseable {
     /** The time for which a refused group is left alone, because the broker logs each refusal. */
     private static final long REFUSED_MS = 60_000;
 
+    /** Estimates of the memory that a snapshot and the trends take, without names. */
+    private static final int GROUP_BYTES = 300;
+
+    private static final int POSITION_BYTES = 250;
+    private static final int MEMBER_BYTES = 300;
+    private static final int ASSIGNED_BYTES = 32;
+
+    private final Copies.Copy copy;
     private final ClusterClient client;
     private final LagAges ages;
     private final LagTrends trends = new LagTrends();
@@ -64,7 +73,8 @@ final class GroupCensus implements AutoCloseable {
      * @param agesOfRound the most batches that are read in one round. Their timestamps tell for how long groups have
      *     lagged
      */
-    GroupCensus(ClusterClient client, int agesOfRound) {
+    GroupCensus(ClusterClient client, int agesOfRound, Copies.Copy copy) {
+        this.copy = copy;
         this.client = client;
         this.obstacles = new Obstacles(client);
         this.ages = new LagAges(new AskedLeaders(client), agesOfRound);
@@ -104,7 +114,8 @@ final class GroupCensus implements AutoCloseable {
             throws IOException {
         Map<String, List<GroupMembers.Member>> members = new HashMap<>();
         Map<String, Groups.Listed> sharing = new TreeMap<>();
-        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, available(Groups.list(client, broker)))) {
+        List<Groups.Listed> listed = copy.list(() -> available(Groups.list(client, broker)), GroupCensus::bytesOf);
+        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, listed)) {
             members.putAll(members(broker, some, topics));
             List<String> committing = some.stream()
                     .filter(group -> !group.isShare() && !refused.contains(group.id()))
@@ -133,6 +144,14 @@ final class GroupCensus implements AutoCloseable {
         }
     }
 
+    private static long bytesOf(List<Groups.Listed> groups) {
+        return groups.stream().mapToLong(group -> GROUP_BYTES + group.id().length()).sum();
+    }
+
+    private static long bytesOf(GroupMembers.Member member) {
+        return MEMBER_BYTES + member.id().length() + member.clientId().length() + (long) ASSIGNED_BYTES * member.partitions().size();
+    }
+
     /** The members of each group; null for a group whose members the user may not know. */
     private Map<String, List<GroupMembers.Member>> members(
             int broker, List<Groups.Listed> listed, Map<String, Snapshot.Topic> topics) throws IOException {
@@ -154,8 +173,9 @@ final class GroupCensus implements AutoCloseable {
                     refused.add(group.id());
                 }
                 // Except in classic groups, the user also needs the right to describe all topics that the members read.
-                var shown = group.members().stream().map(member -> visible(member, topics));
-                members.put(group.id(), reply.isForbidden() ? null : shown.toList());
+                var shown = group.members().stream().map(member -> visible(member, topics)).toList();
+                shown.forEach(member -> copy.add(bytesOf(member)));
+                members.put(group.id(), reply.isForbidden() ? null : shown);
             }
         }
         return members;
@@ -197,6 +217,7 @@ final class GroupCensus implements AutoCloseable {
                 positions.add(ages.backlog(group, source, row.offset().next(), row.lag(), read.endOffset()));
             }
         }
+        copy.add((long) POSITION_BYTES * positions.size());
         return List.copyOf(positions);
     }
 
@@ -245,6 +266,7 @@ final class GroupCensus implements AutoCloseable {
                         group, new LedPartition(topic.id(), partition, read.leader()), offset, read.endOffset()));
             }
         });
+        copy.add((long) POSITION_BYTES * positions.size());
         return List.copyOf(positions);
     }
 

@@ -220,7 +220,8 @@ record Snapshot(
             List<Obstacles.Obstacle> obstacles) {
         /** A group as its coordinator tells it, before the comparison with earlier answers. */
         Group(Groups.Listed listed, int coordinator, List<GroupMembers.Member> members, List<Position> positions) {
-            this(listed.id(), listed.type(), listed.state(), coordinator, members, positions, 0, "", List.of());
+            // Types and states are a few words, which all groups can share.
+            this(listed.id(), listed.type().intern(), listed.state().intern(), coordinator, members, positions, 0, "", List.of());
         }
 
         boolean isShare() {

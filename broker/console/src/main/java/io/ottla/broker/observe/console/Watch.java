@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes a {@link View} each second while the console is in use. Any thread may call {@link #view}. The call starts a
- * thread that takes the views, unless one runs already. That thread ends ten seconds after the last call.
+ * thread that takes the views, unless one runs already. That thread ends ten seconds after the last call. It
+ * drops its views and begins again if it must take turns with others: see {@link Copies}.
  */
 final class Watch {
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
@@ -36,6 +38,9 @@ final class Watch {
     private static final long IDLE_MS = 10_000;
     private static final long PATIENCE_MS = 20_000;
     private static final long STUCK_CHECK_MS = 2_000;
+
+    /** While other users wait for memory, a copy is kept for this time after its first view. */
+    private static final long TURN_MS = 3_000;
 
     private static final int OPEN_TOPICS_MAX = 20;
 
@@ -63,6 +68,7 @@ final class Watch {
     private final Metrics metrics;
     private final Executor threads;
     private final LongSupplier clockMs;
+    private final Copies.Copy copy;
 
     /** The number of censuses that are still to follow each other without a rest. */
     private final AtomicInteger hurried = new AtomicInteger();
@@ -78,7 +84,8 @@ final class Watch {
     /** The topics whose pages are open, with the time of the last request. */
     private final ConcurrentMap<String, Long> openTopics = new ConcurrentHashMap<>();
 
-    Watch(ClusterClient.Home home, Metrics metrics, Executor threads, LongSupplier clockMs) {
+    Watch(ClusterClient.Home home, Metrics metrics, Executor threads, LongSupplier clockMs, Copies.Copy copy) {
+        this.copy = copy;
         this.home = home;
         this.metrics = metrics;
         this.threads = threads;
@@ -127,12 +134,14 @@ final class Watch {
         await(wanted, isStuck);
     }
 
-    private static Optional<View> await(CompletableFuture<View> wanted, BooleanSupplier isStuck)
+    private Optional<View> await(CompletableFuture<View> wanted, BooleanSupplier isStuck)
             throws Refusal, InterruptedException {
         for (long waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += STUCK_CHECK_MS) {
             try {
                 return Optional.of(wanted.get(STUCK_CHECK_MS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException late) {
+                // Otherwise the watch would end just after a slow first census, and the next request would need another.
+                askedAtMs.set(clockMs.getAsLong());
                 if (isStuck.getAsBoolean()) {
                     return Optional.empty();
                 }
@@ -140,7 +149,7 @@ final class Watch {
                 throw Refusal.unavailable("the console could not look at the broker: try again");
             }
         }
-        throw Refusal.unavailable("the broker does not answer");
+        throw Refusal.unavailable(copy.isWaiting() ? copy.limit() : "the broker does not answer");
     }
 
     private View emptyView() {
@@ -149,8 +158,12 @@ final class Watch {
 
     private void run() {
         do {
-            try (Census census = new Census(home)) {
-                watch(census);
+            try {
+                while (isWanted() && watchForOneTurn()) {
+                    // Viewers wait for the next turn.
+                    latest.updateAndGet(shown -> shown.isDone() ? new CompletableFuture<>() : shown);
+                    copy.drop();
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
@@ -158,10 +171,22 @@ final class Watch {
                 // Viewers of a watch that failed before its first view need not wait any longer.
                 latest.getAndSet(new CompletableFuture<>()).cancel(false);
                 next.getAndSet(new CompletableFuture<>()).cancel(false);
+                copy.drop();
                 isRunning.set(false);
             }
             // A viewer who asked just before the watch ended may still be waiting.
         } while (isWanted() && isRunning.compareAndSet(false, true));
+    }
+
+    /** Returns true if the copy must make room for those of other users. */
+    private boolean watchForOneTurn() throws InterruptedException {
+        copy.awaitTurn();
+        try (Census census = new Census(home, copy)) {
+            return watch(census);
+        } catch (Copies.NoRoomException e) {
+            LOG.debug("The console's copies of the cluster's state do not fit together", e);
+            return true;
+        }
     }
 
     private boolean isWanted() {
@@ -169,18 +194,22 @@ final class Watch {
         return Math.abs(clockMs.getAsLong() - askedAtMs.get()) < IDLE_MS;
     }
 
-    /** Takes views until there are no more viewers, or until the clock is set back. */
-    private void watch(Census census) throws InterruptedException {
+    /** Takes views until there are no more viewers, or until the clock is set back. Returns true if it gives way before. */
+    private boolean watch(Census census) throws InterruptedException {
         Traffic traffic = new Traffic(metrics, home.answerBytes());
         View view = emptyView();
         long censusDueMs = 0;
         long tookBeforeMs = 0;
         long lastMs = 0;
+        long turnEndMs = Long.MAX_VALUE;
         while (isWanted()) {
             long nowMs = clockMs.getAsLong();
             if (nowMs < lastMs) {
                 // All times that the census and the traffic remember are in the future now. The next watch has none.
-                return;
+                return false;
+            }
+            if (nowMs >= turnEndMs && copy.givesWay()) {
+                return true;
             }
             lastMs = nowMs;
             traffic.read(nowMs);
@@ -189,7 +218,7 @@ final class Watch {
             boolean isCensusDue = hurried.getAndUpdate(left -> Math.max(0, left - 1)) > 0 || nowMs >= censusDueMs;
             try {
                 if (isCensusDue) {
-                    snapshot = census.take(nowMs);
+                    snapshot = copy.gather(() -> census.take(nowMs));
                     problem = "";
                 } else {
                     openTopics.values().removeIf(askedMs -> Math.abs(nowMs - askedMs) > OPEN_MS);
@@ -198,6 +227,8 @@ final class Watch {
             } catch (IOException e) {
                 LOG.debug("The console could not ask its broker", e);
                 problem = NO_ANSWER + e.getMessage();
+            } catch (Copies.NoRoomException e) {
+                throw e;
             } catch (RuntimeException e) {
                 LOG.debug("The console could not read its broker's answers", e);
                 problem = "The console has failed, so its facts are outdated: " + e;
@@ -208,9 +239,11 @@ final class Watch {
                 tookBeforeMs = tookMs;
             }
             view = view.next(snapshot, traffic.points(), traffic.errors(), problem);
+            turnEndMs = Math.min(turnEndMs, clockMs.getAsLong() + TURN_MS);
             show(view);
             TimeUnit.MILLISECONDS.sleep(Math.clamp(nowMs + INTERVAL_MS - clockMs.getAsLong(), 1, INTERVAL_MS));
         }
+        return false;
     }
 
     /** The time between the beginnings of two censuses, if one takes {@code tookMs}. */

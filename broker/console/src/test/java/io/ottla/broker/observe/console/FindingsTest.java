@@ -3,13 +3,14 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.follow.KeptOffsets;
-import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.observe.console.access.OwnAuthorizer;
 import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.status.Level;
 import io.ottla.broker.observe.status.rule.Facts;
@@ -145,7 +146,8 @@ class FindingsTest {
                         () -> Declarations.NONE),
                 Writes.NONE,
                 neverRun -> {},
-                () -> 0);
+                () -> 0,
+                new Copies(Long.MAX_VALUE));
 
         assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
     }

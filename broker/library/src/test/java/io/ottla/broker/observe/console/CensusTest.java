@@ -8,6 +8,7 @@ import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -26,6 +27,10 @@ import org.junit.jupiter.api.Timeout;
 class CensusTest {
     private static final List<String> OPEN = List.of("t", "deleted");
 
+    static Census census(Ottla broker) {
+        return new Census(home(broker), new Copies(Long.MAX_VALUE).newCopy());
+    }
+
     static ClusterClient.Home home(Ottla broker) {
         Endpoint at = broker.endpoints().getFirst();
         return new ClusterClient.Home(1, new InetSocketAddress(at.host(), at.port()), new LongAdder());
@@ -39,7 +44,7 @@ class CensusTest {
     void newRecordsOfAnOpenTopicShowBeforeTheNextCensus() throws Exception {
         try (Ottla broker = Ottla.start()) {
             Traffic.produce(broker);
-            try (Census census = new Census(home(broker))) {
+            try (Census census = census(broker)) {
                 Snapshot first = census.take(1_000);
                 assertThat(census.renewEnds(2_000, first, OPEN)).isSameAs(first);
                 Traffic.produce(broker);
@@ -52,7 +57,7 @@ class CensusTest {
     @Test
     void aStoppedBrokerIsStillShownAndItsGroupsAreNotDenied() throws Exception {
         try (OttlaCluster cluster = OttlaCluster.start(3);
-                Census census = new Census(home(cluster.broker(1)))) {
+                Census census = census(cluster.broker(1))) {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
                 admin.createTopics(List.of(new NewTopic("__consumer_offsets", Map.of(0, List.of(2)))))
                         .all()
@@ -82,7 +87,7 @@ class CensusTest {
     void ratesAreUnknownUntilTheSecondCensus() throws Exception {
         try (Ottla broker = Ottla.start()) {
             Traffic.produce(broker);
-            try (Census census = new Census(home(broker))) {
+            try (Census census = census(broker)) {
                 assertThat(census.take(1_000).topics().get("t").recordsPerS()).isNaN();
                 assertThat(census.take(2_000).topics().get("t").recordsPerS()).isZero();
             }

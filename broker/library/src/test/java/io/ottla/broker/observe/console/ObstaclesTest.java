@@ -84,7 +84,7 @@ class ObstaclesTest {
     }
 
     private static List<Obstacles.Obstacle> firstLook(Ottla broker) throws IOException {
-        try (Census census = new Census(CensusTest.home(broker))) {
+        try (Census census = CensusTest.census(broker)) {
             return census.take(System.currentTimeMillis()).groups().get("g").obstacles();
         }
     }
