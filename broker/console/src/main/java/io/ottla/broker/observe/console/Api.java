@@ -121,8 +121,8 @@ final class Api {
         this.metrics = own.metrics();
         this.writes = writes;
         this.clockMs = clockMs;
-        this.watch = new Watch(home, own.metrics(), threads, clockMs, copies.newCopy());
         this.checkups = new Checkups(known -> Checkups.survey(home, known), threads, clockMs);
+        this.watch = new Watch(home, own.metrics(), threads, clockMs, copies.newCopy(checkups::forget));
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
     }

@@ -46,10 +46,10 @@ final class GroupCensus implements AutoCloseable {
     /** The time for which a refused group is left alone, because the broker logs each refusal. */
     private static final long REFUSED_MS = 60_000;
 
-    /** Estimates of the memory that a snapshot and the trends take, without names. */
-    private static final int GROUP_BYTES = 300;
+    /** Estimates of the memory that a snapshot, the trends and the survey of {@link Checkups} take, without names. */
+    private static final int GROUP_BYTES = 500;
 
-    private static final int POSITION_BYTES = 250;
+    private static final int POSITION_BYTES = 400;
     private static final int MEMBER_BYTES = 300;
     private static final int ASSIGNED_BYTES = 32;
 

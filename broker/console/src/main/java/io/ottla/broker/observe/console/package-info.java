@@ -36,6 +36,7 @@
  * connections. Only a request for the start page leads to a survey.
  *
  * <p><b>Shares.</b> Each request has a {@code Turn}, which holds its sender's part of the {@code Capacity}.
+ * {@code Copies} bounds the snapshots of all users together.
  *
  * <p><b>Live answers.</b> An HTTP request costs the broker more than rendering a page. So an open page does not send a
  * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.LiveAnswers} keeps an answer open for

@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
@@ -107,7 +108,7 @@ class WatchTest {
     void usersWhoseCopiesDoNotFitTogetherTakeTurns() throws Exception {
         try (Ottla broker = Ottla.start();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            broker.createTopic("t", 10);
+            Traffic.produce(broker);
             Copies tiny = new Copies(0);
             Copies.Copy firstCopy = tiny.newCopy();
             Copies.Copy secondCopy = tiny.newCopy();

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -105,7 +106,7 @@ class CostlyRoutesTest {
             flood.begin();
             do {
                 visit(tookMs);
-            } while (flood.statuses.isEmpty() && row.way() != Way.UNREAD);
+            } while (Set.of(BUSY).containsAll(flood.statuses.keySet()) && row.way() != Way.UNREAD);
         } finally {
             flood.end();
             System.out.printf("%s: statuses %s, the other user's waits in ms %s%n", row, flood.statuses, tookMs);
@@ -129,7 +130,13 @@ class CostlyRoutesTest {
             ask(target, target.contains("topic-1") ? "x".repeat(100_000) : null);
             tookMs.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs));
             producer.send(new ProducerRecord<>("calm", "record")).get();
+            keepPageOpen();
         }
+    }
+
+    /** As an open page does, this keeps the other user's view of the cluster. */
+    private void keepPageOpen() throws IOException, InterruptedException {
+        ask("/api/groups?limit=1", null);
     }
 
     /** The greedy user's clients. Each repeats its request until the flood ends. */
@@ -159,8 +166,7 @@ class CostlyRoutesTest {
             isOver = true;
             for (Thread client : clients) {
                 while (!client.join(Duration.ofSeconds(2)) && node.isAlive()) {
-                    // As an open page does, this keeps the other user's view of the cluster.
-                    ask("/api/groups?limit=1", null);
+                    keepPageOpen();
                 }
             }
             for (Socket socket : sockets) {

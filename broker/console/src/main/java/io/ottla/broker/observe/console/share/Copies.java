@@ -41,23 +41,31 @@ public final class Copies {
     }
 
     public Copies(long heapBytes) {
-        this.totalKib = Math.clamp(heapBytes / HEAP_DIVISOR / KIB, 2, Integer.MAX_VALUE);
+        this.totalKib = Math.clamp(heapBytes / HEAP_DIVISOR / KIB, 1, Integer.MAX_VALUE);
         this.room = new Semaphore(totalKib, true);
         this.renewals = new Semaphore(totalKib / 2, true);
     }
 
     public Copy newCopy() {
-        return new Copy();
+        return newCopy(() -> {});
+    }
+
+    /** @param forget drops what the user keeps beside a large copy, whenever the copy is dropped */
+    public Copy newCopy(Runnable forget) {
+        return new Copy(forget);
     }
 
     /** The account of one user's copy. Used by one thread at a time, except for {@link #isWaiting}. */
     public final class Copy {
+        private final Runnable forget;
         private int heldKib;
         private int wantedKib;
         private long gatheredBytes;
         private volatile boolean isWaiting;
 
-        private Copy() {}
+        private Copy(Runnable forget) {
+            this.forget = forget;
+        }
 
         /** Waits for room, if the copy was dropped for lack of it. */
         public void awaitTurn() throws InterruptedException {
@@ -119,7 +127,7 @@ public final class Copies {
         }
 
         private int neededKib() {
-            long kib = gatheredBytes / KIB;
+            long kib = Math.ceilDiv(gatheredBytes, KIB);
             return kib <= totalKib / SMALL_DIVISOR ? 0 : (int) Math.min(kib, totalKib);
         }
 
@@ -131,6 +139,9 @@ public final class Copies {
         }
 
         public void drop() {
+            if (heldKib > 0) {
+                forget.run();
+            }
             room.release(heldKib);
             heldKib = 0;
             gatheredBytes = 0;

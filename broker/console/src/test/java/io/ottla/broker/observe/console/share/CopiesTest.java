@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.observe.console.share.Copies.Copy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +45,16 @@ class CopiesTest {
         fill(copies.newCopy(), 2);
 
         assertThat(fill(huge, 2_000).givesWay()).isFalse();
+    }
+
+    @Test
+    void onlyALargeCopyTakesTheSurveyWithIt() throws Exception {
+        List<String> forgotten = new ArrayList<>();
+
+        fill(copies.newCopy(() -> forgotten.add("small")), 1).drop();
+        fill(copies.newCopy(() -> forgotten.add("large")), 3).drop();
+
+        assertThat(forgotten).containsExactly("large");
     }
 
     @Test
