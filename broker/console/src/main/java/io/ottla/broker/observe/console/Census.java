@@ -109,7 +109,9 @@ final class Census implements AutoCloseable {
 
     private static long bytesOf(MetadataResponse metadata) {
         return metadata.topics().stream()
-                .mapToLong(topic -> TOPIC_BYTES + topic.name().length() + (long) PARTITION_BYTES * topic.partitions().size())
+                .mapToLong(topic -> TOPIC_BYTES
+                        + topic.name().length()
+                        + (long) PARTITION_BYTES * topic.partitions().size())
                 .sum();
     }
 

@@ -145,11 +145,16 @@ final class GroupCensus implements AutoCloseable {
     }
 
     private static long bytesOf(List<Groups.Listed> groups) {
-        return groups.stream().mapToLong(group -> GROUP_BYTES + group.id().length()).sum();
+        return groups.stream()
+                .mapToLong(group -> GROUP_BYTES + group.id().length())
+                .sum();
     }
 
     private static long bytesOf(GroupMembers.Member member) {
-        return MEMBER_BYTES + member.id().length() + member.clientId().length() + (long) ASSIGNED_BYTES * member.partitions().size();
+        return MEMBER_BYTES
+                + member.id().length()
+                + member.clientId().length()
+                + (long) ASSIGNED_BYTES * member.partitions().size();
     }
 
     /** The members of each group; null for a group whose members the user may not know. */
@@ -173,7 +178,9 @@ final class GroupCensus implements AutoCloseable {
                     refused.add(group.id());
                 }
                 // Except in classic groups, the user also needs the right to describe all topics that the members read.
-                var shown = group.members().stream().map(member -> visible(member, topics)).toList();
+                var shown = group.members().stream()
+                        .map(member -> visible(member, topics))
+                        .toList();
                 shown.forEach(member -> copy.add(bytesOf(member)));
                 members.put(group.id(), reply.isForbidden() ? null : shown);
             }

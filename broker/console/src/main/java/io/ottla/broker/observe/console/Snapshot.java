@@ -221,7 +221,16 @@ record Snapshot(
         /** A group as its coordinator tells it, before the comparison with earlier answers. */
         Group(Groups.Listed listed, int coordinator, List<GroupMembers.Member> members, List<Position> positions) {
             // Types and states are a few words, which all groups can share.
-            this(listed.id(), listed.type().intern(), listed.state().intern(), coordinator, members, positions, 0, "", List.of());
+            this(
+                    listed.id(),
+                    listed.type().intern(),
+                    listed.state().intern(),
+                    coordinator,
+                    members,
+                    positions,
+                    0,
+                    "",
+                    List.of());
         }
 
         boolean isShare() {

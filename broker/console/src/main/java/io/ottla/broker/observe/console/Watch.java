@@ -140,7 +140,8 @@ final class Watch {
             try {
                 return Optional.of(wanted.get(STUCK_CHECK_MS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException late) {
-                // Otherwise the watch would end just after a slow first census, and the next request would need another.
+                // Otherwise the watch would end just after a slow first census, and the next request would need
+                // another.
                 askedAtMs.set(clockMs.getAsLong());
                 if (isStuck.getAsBoolean()) {
                     return Optional.empty();

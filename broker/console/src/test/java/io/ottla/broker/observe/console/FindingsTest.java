@@ -3,8 +3,8 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.follow.KeptOffsets;
-import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.observe.console.access.OwnAuthorizer;

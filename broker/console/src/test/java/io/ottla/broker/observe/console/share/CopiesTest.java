@@ -68,7 +68,7 @@ class CopiesTest {
         });
         Thread.ofPlatform().daemon().start(turn);
         while (!holder.givesWay()) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
 
         assertThat(late.isWaiting()).isTrue();
