@@ -9,8 +9,8 @@ public enum Weight {
     /** Messages, the texts of schemas and the bodies of POSTs, may take some tens of megabytes. */
     LARGE(10),
 
-    /** A search for hot keys, or a step through a whole topic. Only one runs at a time. */
-    SEARCH(Weight.TOTAL / 2 + 1);
+    /** A search for hot keys, or a step through a whole topic. It fits into the reserve of the turns. */
+    SEARCH(Weight.TOTAL / 4);
 
     /** The highest sum of the requests in progress. */
     public static final int TOTAL = 80;

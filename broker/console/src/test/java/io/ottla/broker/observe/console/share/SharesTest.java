@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.request.Weight;
 import io.ottla.broker.observe.console.share.Shares.Claim;
 import io.ottla.storage.budget.Sender;
 import java.util.List;
@@ -33,6 +34,13 @@ class SharesTest {
     @Test
     void aSenderWhoIsAloneGetsTheTotal() {
         assertThat(granted(claims(ANN, 200))).isEqualTo(80);
+    }
+
+    @Test
+    void aSearchDoesNotWaitForTheSlowPagesOfAnotherSender() {
+        claims(ANN, 200);
+
+        assertThat(shares.claim(BOB, Weight.SEARCH.units()).isGranted()).isTrue();
     }
 
     @Test
