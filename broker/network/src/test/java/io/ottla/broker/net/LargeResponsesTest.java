@@ -2,10 +2,16 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +46,7 @@ class LargeResponsesTest {
                 FrameClient other = server.connect()) {
             for (int count = 0; count < 8; count++) {
                 stuck.add(ask(server, "stuck", LARGE));
+                awaitFirstBytes(stuck.getFirst());
             }
             other.send("modest");
             Exchange modest = server.next();
@@ -48,17 +55,14 @@ class LargeResponsesTest {
 
             assertThat(other.read()).hasSize(1 << 20);
             assertThat(server.bufferBytes()).isLessThan(2L * LARGE.length);
-            for (FrameClient client : stuck) {
-                assertThat(client.read()).hasSameSizeAs(LARGE);
-                client.close();
-            }
+            readAtOnce(stuck);
         }
     }
 
     @Test
     void aClientThatDoesNotReadIsClosedWhenAnotherResponseWaits() throws Exception {
         try (TestServer server = new TestServer(limits(100));
-                FrameClient stuck = ask(server, "stuck", LARGE);
+                FrameClient stuck = awaitFirstBytes(ask(server, "stuck", LARGE));
                 FrameClient other = ask(server, "other", LARGE)) {
 
             assertThat(other.read()).hasSameSizeAs(LARGE);
@@ -98,6 +102,35 @@ class LargeResponsesTest {
             assertThat(waiting.readText()).isEqualTo("late");
             assertThat(waiting.read()).hasSameSizeAs(LARGE);
         }
+    }
+
+    /** The responses of different connections get their memory in any order, so no client may wait for another. */
+    private static void readAtOnce(List<FrameClient> clients) throws Exception {
+        List<Callable<Integer>> reads = new ArrayList<>();
+        for (FrameClient client : clients) {
+            reads.add(() -> {
+                try (client) {
+                    return client.read().length;
+                }
+            });
+        }
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Integer> read : threads.invokeAll(reads)) {
+                assertThat(read.get()).isEqualTo(LARGE.length);
+            }
+        }
+    }
+
+    /** Returns when the client's response has its memory. */
+    private static FrameClient awaitFirstBytes(FrameClient client) {
+        Await.until(() -> {
+            try {
+                return client.socket().getInputStream().available() > 0;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        return client;
     }
 
     /** Has room for one large response. All responses together never reach their limit. */
