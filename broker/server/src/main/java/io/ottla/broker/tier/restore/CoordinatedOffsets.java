@@ -17,7 +17,6 @@ import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
@@ -72,8 +71,9 @@ public record CoordinatedOffsets(
         }
 
         List<SavedOffset> all() throws InterruptedException, ExecutionException, TimeoutException {
-            for (Groups.Listed listed : Groups.in(ask(new ListGroupsRequest(), ListGroupsResponse.class))
-                    .value()) {
+            var listAll = new GroupCommand.ListFrom("", Integer.MAX_VALUE);
+            ListGroupsResponse groups = ask(listAll, ListGroupsResponse.class);
+            for (Groups.Listed listed : Groups.in(groups).value()) {
                 var group = new SavedOffset.Group(listed.id(), listed.isShare());
                 if (group.isShare()) {
                     readStarts(group);
@@ -138,7 +138,12 @@ public record CoordinatedOffsets(
                 throws InterruptedException, ExecutionException, TimeoutException {
             var caller =
                     new GroupCommand.Caller("", "", (short) request.highestVersion(), GroupCommand.Caller.ALL_TOPICS);
-            var question = new Coordinators.Question<GroupCommand>(source, new GroupCommand.Request<>(caller, request));
+            return ask(new GroupCommand.Request<>(caller, request), type);
+        }
+
+        private <R> R ask(GroupCommand command, Class<R> type)
+                throws InterruptedException, ExecutionException, TimeoutException {
+            var question = new Coordinators.Question<>(source, command);
             CompletableFuture<List<Outcome<ApiMessage>>> answer = new CompletableFuture<>();
             coordinators.sendAll(List.of(question), answer::complete, answer::completeExceptionally);
             waiting.await(answer, PATIENCE_MS);
