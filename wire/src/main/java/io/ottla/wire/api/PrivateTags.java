@@ -83,6 +83,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int STANDING = 15_030;
 
+    /** Asks a leader for the records that no running replica has, and gives them up. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int GIVE_UP = 15_040;
+
     /** Asks what each client has sent to a partition. */
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;

@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
+import io.ottla.broker.api.discovery.GiveUpQuestion;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
@@ -172,12 +173,13 @@ final class BrokerRole {
         Handlers handlers = new Handlers(
                 node.settings(), cluster.controller(), cluster.commands(), network.tls(), node.mutations());
         handlers.addDiscovery(network.nodeAddresses(), provision);
+        GiveUpQuestion giveUp = new GiveUpQuestion(this::repairs);
         handlers.add(DiscoveryHandlers.ofCluster(
                 cluster.controller()::image,
                 network.nodeAddresses(),
                 this::signs,
                 stalls.notices(),
-                mirrors.isPresent() ? Optional.of(mirrors.get().question()) : Optional.empty()));
+                mirrors.isPresent() ? List.of(giveUp, mirrors.get().question()) : List.of(giveUp)));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         if (provision.isPresent()) {

@@ -16,7 +16,7 @@ final class RepairWiring implements BrokerPart {
     private final PartitionService service;
     private final ReplicationWiring replication;
     private final LongSupplier brokerEpoch;
-    private Optional<Repairs> repairs = Optional.empty();
+    private volatile Optional<Repairs> repairs = Optional.empty();
 
     RepairWiring(
             Node node,

@@ -24,6 +24,7 @@ public final class Commands {
             case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);
             case "export" -> new ExportProgram(out, err).run(args);
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
+            case "give-up" -> new GiveUpProgram(out, err).run(args);
             case "groups" -> new GroupsProgram(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);
             case "init" -> new InitProgram(profiles(), Instant.now(), out, err).run(args);

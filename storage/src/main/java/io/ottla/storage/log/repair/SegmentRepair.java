@@ -158,6 +158,18 @@ public final class SegmentRepair {
         });
     }
 
+    /** Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. */
+    public Next leaveOut(long toOffset) {
+        return step(() -> {
+            if (claimedOffset.isEmpty()) {
+                nextOffset = Math.min(toOffset, damagedToOffset);
+                differs = true;
+            }
+            claimedOffset = Optional.empty();
+            return next();
+        });
+    }
+
     private Optional<Next> passGap(SourceTerms terms) {
         boolean isConfirmed = old.confirmsGapUpTo(damagedToOffset);
         if (!isConfirmed && !terms.mayLack()) {

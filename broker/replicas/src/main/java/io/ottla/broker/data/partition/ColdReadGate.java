@@ -94,7 +94,7 @@ public final class ColdReadGate {
      * Appends an empty batch after skipped damage at the log's end. A follower passes a gap only by the batch after it,
      * and the topic may be idle, or wait for that follower. A mirror must keep the offsets of its source.
      */
-    private void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
+    public void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
         long endOffset = leader.log().stagedEndOffset();
         if (damage.toOffset() < endOffset || leader.settings().isReadOnly()) {
 
@@ -118,12 +118,12 @@ public final class ColdReadGate {
     }
 
     /**
-     * Notes which of the records that this leader cannot read all running replicas lack too. It holds for this epoch.
+     * Lets readers skip the end of a damaged range, in this leader epoch.
      *
-     * @param lackedFromOffset they lack the range from this offset to its end; the end itself if they may have the last record
+     * @param fromOffset the first offset to skip; the range's end for none
      */
-    public void noteOthers(Partition leader, OffsetRange damage, long lackedFromOffset) {
-        skipped.note(leader, damage, lackedFromOffset);
+    public void skip(Partition leader, OffsetRange damage, long fromOffset) {
+        skipped.note(leader, damage, fromOffset);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {

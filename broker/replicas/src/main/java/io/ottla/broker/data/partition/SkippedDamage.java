@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets consumers, followers and coordinators go on after damaged records that a leader has given up. That takes {@code
- * unclean.leader.election.enable}, by which the operator accepts a loss, and the word of each running replica that it
- * lacks them too. Owned by a shard.
+ * Lets consumers, followers and coordinators go on after damaged records that a leader has given up. {@code
+ * data.repair.Holes} decides which those are. Owned by a shard.
  */
 final class SkippedDamage {
     private static final long ERROR_AFTER_MS = 30_000;
@@ -37,15 +36,13 @@ final class SkippedDamage {
             return false;
         }
         Range range = rangeOf(partition, damage);
-        if (!partition.settings().acceptsLoss()) {
-            logLongWait(partition, damage, range, steadyMs);
-            return false;
-        }
         boolean isLacked = range.lackedInEpoch == partition.leadership().epoch() && offset >= range.lackedFromOffset;
-        if (isLacked && !range.isSkipLogged) {
+        if (!isLacked) {
+            logLongWait(partition, damage, range, steadyMs);
+        } else if (!range.isSkipLogged) {
             range.isSkipLogged = true;
             LOG.warn(
-                    "Readers of {} skip the damaged offsets {}, since its topic has unclean.leader.election.enable=true",
+                    "Readers of {} skip the damaged offsets {}",
                     partition,
                     new OffsetRange(range.lackedFromOffset, damage.toOffset()));
         }
@@ -73,9 +70,11 @@ final class SkippedDamage {
             range.isWaitLogged = true;
             LOG.error(
                     "Readers of {} still wait at the damaged offsets {}. Start its other replicas. If none has these"
-                            + " records, give them up by unclean.leader.election.enable=true on the topic",
+                            + " records, see: ottla give-up --topic {} --partition {}",
                     partition,
-                    damage);
+                    damage,
+                    partition.name().topic(),
+                    partition.name().partition());
         }
     }
 }

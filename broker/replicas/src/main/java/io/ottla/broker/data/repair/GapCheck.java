@@ -93,11 +93,13 @@ final class GapCheck {
         if (isLate && !isWaitLogged) {
             isWaitLogged = true;
             LOG.warn(
-                    "Readers of {} wait at the missing offsets {}, which the brokers {} may have. Start them, or give"
-                            + " the records up by unclean.leader.election.enable=true on the topic",
+                    "Readers of {} wait at the missing offsets {}, which the brokers {} may have. Start them, or see:"
+                            + " ottla give-up --topic {} --partition {}",
                     partition,
                     gap,
-                    silent);
+                    silent,
+                    partition.name().topic(),
+                    partition.name().partition());
         }
         long offset = Math.max(gap.fromOffset(), log.logStartOffset());
         if (leads || offset < log.highWatermark()) {

@@ -35,6 +35,7 @@ final class RangeRepair {
 
     private final Partition partition;
     private final RepairTools tools;
+    private final Holes holes;
     private final ShardTurn turn;
 
     /** Null while no repair is wanted. */
@@ -66,7 +67,8 @@ final class RangeRepair {
         NEEDS_COPY
     }
 
-    RangeRepair(Partition partition, RepairTools tools, ShardTurn turn) {
+    RangeRepair(Partition partition, RepairTools tools, Holes holes, ShardTurn turn) {
+        this.holes = holes;
         this.partition = partition;
         this.tools = tools;
         this.turn = turn;
@@ -133,12 +135,16 @@ final class RangeRepair {
         job.needs(repairs.sizeBytes(), repairs.sizeBytes());
         job.reached(0);
         List<Integer> sources = tools.sourcesOf(partition);
-        if (sources.isEmpty()
+        if ((sources.isEmpty()
+                        && holes.givenUpAt(log.health().damage().getFirst().fromOffset())
+                                .isEmpty())
                 || log.health().doubtedGaps().stream().anyMatch(gap -> gap.fromOffset() < repairs.endOffset())) {
             job.waitFor("another replica");
             return Progress.WAITING;
         }
-        if (lackedOffset >= log.logStartOffset() && lackedOffset < repairs.endOffset()) {
+        if (holes.givenUpAt(lackedOffset).isEmpty()
+                && lackedOffset >= log.logStartOffset()
+                && lackedOffset < repairs.endOffset()) {
             probe(sources);
             return Progress.WAITING;
         }
@@ -159,7 +165,7 @@ final class RangeRepair {
         } else if (!log.compactor().isRunning()) {
             isBusy = true;
             long begunMs = turn.steadyMs();
-            new RepairAttempt(partition, tools, turn, job, end -> ended(end, begunMs)).start();
+            new RepairAttempt(partition, tools, turn, job, holes, end -> ended(end, begunMs)).start();
         }
         return failures == 0 ? Progress.UNDER_WAY : Progress.WAITING;
     }

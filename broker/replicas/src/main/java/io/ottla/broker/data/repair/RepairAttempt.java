@@ -13,6 +13,7 @@ import io.ottla.storage.log.repair.SegmentRepair.Next;
 import io.ottla.storage.log.repair.SourceTerms;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class RepairAttempt {
     private final RepairTools tools;
     private final ShardTurn turn;
     private final DiskJob job;
+    private final Holes holes;
     private final Consumer<End> then;
     private final SegmentRepair repair;
 
@@ -72,7 +74,9 @@ final class RepairAttempt {
         record NeedsCopy(String reason) implements End {}
     }
 
-    RepairAttempt(Partition partition, RepairTools tools, ShardTurn turn, DiskJob job, Consumer<End> then) {
+    RepairAttempt(
+            Partition partition, RepairTools tools, ShardTurn turn, DiskJob job, Holes holes, Consumer<End> then) {
+        this.holes = holes;
         this.partition = partition;
         this.log = partition.log();
         this.tools = tools;
@@ -156,6 +160,12 @@ final class RepairAttempt {
         List<Integer> left = tools.sourcesOf(partition).stream()
                 .filter(id -> !failed.contains(id))
                 .toList();
+        Optional<OffsetRange> hole = holes.givenUpAt(askedOffset);
+        if (left.isEmpty() && hole.isPresent()) {
+            sourceEpoch = partition.leadership().epoch();
+            run(() -> repair.leaveOut(hole.get().toOffset()));
+            return;
+        }
         if (left.isEmpty()) {
             giveUp(
                     isUnusable

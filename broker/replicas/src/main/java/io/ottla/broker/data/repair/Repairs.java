@@ -4,23 +4,33 @@ import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.OffsetRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs the repairs on all shards, and tells how they stand. Safe from any thread. */
 public final class Repairs {
+    /** The reason why a partition without other replicas has nothing to give up. */
+    public static final String ONE_REPLICA =
+            "it has one replica, so its readers do not wait, and can seek past damaged records";
+
+    private final Partitions partitions;
     private final List<ShardRepairs> shards;
 
-    private Repairs(List<ShardRepairs> shards) {
+    private Repairs(Partitions partitions, List<ShardRepairs> shards) {
+        this.partitions = partitions;
         this.shards = shards;
     }
 
@@ -36,7 +46,7 @@ public final class Repairs {
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);
         }
-        Repairs all = new Repairs(List.copyOf(shards));
+        Repairs all = new Repairs(service.partitions(), List.copyOf(shards));
         all.register(metrics);
         return all;
     }
@@ -62,6 +72,14 @@ public final class Repairs {
 
     private Stream<ReplicaStatus> statuses() {
         return shards.stream().flatMap(shard -> shard.statuses().stream());
+    }
+
+    /**
+     * Finds the records that neither this leader nor a running replica can read, and gives up those in {@code wanted}.
+     * {@code then} is called on the partition's shard.
+     */
+    public void giveUp(TopicPartition name, List<OffsetRange> wanted, Consumer<HoleReport> then) {
+        shards.get(partitions.ownerOf(name).index()).giveUp(name, wanted, then);
     }
 
     /** Begins no further step. The next start goes on with the repairs. */

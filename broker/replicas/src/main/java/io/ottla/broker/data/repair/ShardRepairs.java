@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.OffsetRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,20 @@ final class ShardRepairs implements PartitionWatcher {
                             partition.leadership().epoch()));
         }
         return canStepAside;
+    }
+
+    /** See {@link Repairs#giveUp}. Safe from any thread. */
+    void giveUp(TopicPartition name, List<OffsetRange> wanted, Consumer<HoleReport> then) {
+        table.shard().sendEvenIfFull(turn -> {
+            Partition partition = table.online(name);
+            if (partition == null || !partition.leadership().leads()) {
+                then.accept(HoleReport.refused("its leader has changed", true));
+            } else if (!partition.leadership().replicated()) {
+                then.accept(HoleReport.refused(Repairs.ONE_REPLICA, false));
+            } else {
+                watch(partition, turn).giveUp(wanted, then);
+            }
+        });
     }
 
     /** Safe from any thread. */

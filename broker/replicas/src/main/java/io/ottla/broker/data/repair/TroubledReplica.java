@@ -10,10 +10,12 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.OffsetRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
 final class TroubledReplica {
@@ -28,7 +30,7 @@ final class TroubledReplica {
     private final ShardTurn turn;
     private final Absence absence;
     private final SourceCheck check;
-    private final DamageSurvey survey;
+    private final Holes holes;
     private final GapCheck gaps;
     private final ReadRetry retry;
     private final RepairEnd end;
@@ -55,12 +57,12 @@ final class TroubledReplica {
         this.turn = turn;
         this.absence = new Absence(turn.steadyMs());
         this.check = new SourceCheck(partition, tools.reads(), absence);
-        this.survey = new DamageSurvey(partition, tools.reads(), turn.steadyMs());
+        this.holes = new Holes(partition, tools.reads(), tools.coldReads(), turn);
         this.retry = new ReadRetry(partition, tools);
         this.gaps = new GapCheck(partition, tools, turn);
         this.end = new RepairEnd(partition, tools.table(), tools.news());
         this.copy = new CopyRoom(partition, tools, turn);
-        this.range = new RangeRepair(partition, tools, turn);
+        this.range = new RangeRepair(partition, tools, holes, turn);
         this.harmlessMs = turn.steadyMs();
         // Damage needs no report, since the log is asked for it each time.
         note(new Trouble.Damaged());
@@ -131,7 +133,7 @@ final class TroubledReplica {
         }
         Situation now = withDamage(withRoom(new Situation(
                 view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class))));
-        survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
+        holes.step(runningOthers(view, known));
         Stage before = absence.stage();
         if (before == Stage.SERVING) {
             gaps.step();
@@ -158,6 +160,22 @@ final class TroubledReplica {
         }
         isRepairing = absence.stage() != Stage.SERVING && !absence.isForRoom() && now.allowsRepair();
         status = state(now).map(this::statusOf);
+    }
+
+    /** See {@link Repairs#giveUp}. */
+    void giveUp(List<OffsetRange> wanted, Consumer<HoleReport> then) {
+        ClusterView view = tools.service().views().current();
+        PartitionRegistration known = view.image()
+                .topics()
+                .partition(partition.topicId(), partition.name().partition());
+        if (!view.hosts(known) || known.leader() != view.nodeId()) {
+            then.accept(HoleReport.refused("broker " + view.nodeId() + " is not the leader", true));
+            return;
+        }
+        List<Integer> absent = known.replicas()
+                .filter(id -> !view.image().nodes().isActive(id))
+                .toList();
+        holes.giveUp(wanted, runningOthers(view, known), absent, then);
     }
 
     private static List<Integer> runningOthers(ClusterView view, PartitionRegistration known) {

@@ -26,13 +26,13 @@ import java.util.function.Supplier;
  * describes only brokers, and a controller's listener only controllers.
  *
  * <p>A client that may describe the cluster can also ask for the broker's own faults: see {@link SignsField}, and
- * {@link OwnQuestion} for mirrors. {@link StandingField} tells it how the authorizer sees it.
+ * {@link OwnQuestion} for mirrors and holes. {@link StandingField} tells it how the authorizer sees it.
  */
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
     private final Supplier<List<Sign>> signs;
     private final Consumer<List<RawTaggedField>> notices;
-    private final Optional<OwnQuestion> question;
+    private final List<OwnQuestion> questions;
 
     /**
      * @param members the nodes that the listener describes
@@ -42,8 +42,8 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
             ClusterMembers members,
             Supplier<List<Sign>> signs,
             Consumer<List<RawTaggedField>> notices,
-            Optional<OwnQuestion> question) {
-        this.question = question;
+            List<OwnQuestion> questions) {
+        this.questions = questions;
         this.notices = notices;
         this.members = members;
         this.signs = signs;
@@ -68,10 +68,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         if (HangNotices.isIn(request.unknownTaggedFields()) && context.access().may(Operation.CLUSTER_ACTION)) {
             notices.accept(request.unknownTaggedFields());
         }
-        if (question.filter(own -> own.isIn(request.unknownTaggedFields())).isPresent()
-                && context.access().sees(Operation.DESCRIBE)) {
-            responder.offload(
-                    () -> context.access().run(() -> answerQuestion(context, request, responder), responder::fail));
+        Optional<OwnQuestion> question = questions.stream()
+                .filter(own -> own.isIn(request.unknownTaggedFields()))
+                .findFirst();
+        if (question.isPresent() && context.access().sees(Operation.DESCRIBE)) {
+            responder.offload(() -> context.access()
+                    .run(() -> answerQuestion(question.get(), context, request, responder), responder::fail));
             return;
         }
         if (request.unknownTaggedFields().contains(StandingField.question())
@@ -92,10 +94,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     }
 
     private void answerQuestion(
-            RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
+            OwnQuestion question,
+            RequestContext context,
+            DescribeClusterRequest request,
+            Responder<DescribeClusterResponse> responder) {
         DescribeClusterResponse response = answer(context, request);
-        var unused = question.orElseThrow()
-                .answer(request.unknownTaggedFields(), context.access())
+        var unused = question.answer(request.unknownTaggedFields(), context.access())
                 .thenAccept(fields -> responder.send(response.unknownTaggedFields(fields)));
     }
 

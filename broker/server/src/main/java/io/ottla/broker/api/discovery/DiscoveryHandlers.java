@@ -33,16 +33,16 @@ public final class DiscoveryHandlers {
             NodeAddresses addresses,
             Supplier<List<Sign>> signs,
             HangNotices notices,
-            Optional<OwnQuestion> question) {
+            List<OwnQuestion> questions) {
         return List.of(new DescribeClusterHandler(
                 new BrokerMembers(images, addresses),
                 signs,
                 fields -> notices.take(fields, id -> images.get().nodes().broker(id) != null),
-                question));
+                questions));
     }
 
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {
-        return List.of(new DescribeClusterHandler(
-                new ControllerMembers(controller), List::of, fields -> {}, Optional.empty()));
+        return List.of(
+                new DescribeClusterHandler(new ControllerMembers(controller), List::of, fields -> {}, List.of()));
     }
 }

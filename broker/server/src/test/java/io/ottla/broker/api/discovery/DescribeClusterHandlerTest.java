@@ -7,7 +7,6 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +19,7 @@ class DescribeClusterHandlerTest {
 
     private DescribeClusterResponse call(int version, DescribeClusterRequest request) {
         DescribeClusterHandler handler = new DescribeClusterHandler(
-                new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())),
-                List::of,
-                fields -> {},
-                Optional.empty());
+                new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())), List::of, fields -> {}, List.of());
         return Calls.call(handler, version, request, DescribeClusterResponse::read);
     }
 

@@ -12,7 +12,6 @@ import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class HangNoticeTest {
     @SuppressWarnings("unchecked")
     private void tell(int brokerId, String detail, Access access) {
         var handler = (ApiHandler<DescribeClusterRequest, DescribeClusterResponse>) DiscoveryHandlers.ofCluster(
-                        cluster::image, new NodeAddresses(1, Set.of()), List::of, notices, Optional.empty())
+                        cluster::image, new NodeAddresses(1, Set.of()), List::of, notices, List.of())
                 .getFirst();
         var request = (DescribeClusterRequest)
                 HangNotices.call(brokerId, detail).body().apply(2);

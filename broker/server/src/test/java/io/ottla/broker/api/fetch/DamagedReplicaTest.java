@@ -85,19 +85,17 @@ class DamagedReplicaTest {
         PartitionTable table =
                 broker.service.partitions().tableOf(topic.partition().name());
         table.shard()
-                .send(turn ->
-                        table.coldReads().noteOthers(topic.partition(), new OffsetRange(offset, offset + 1), offset));
+                .send(turn -> table.coldReads().skip(topic.partition(), new OffsetRange(offset, offset + 1), offset));
         broker.settle();
     }
 
     @Test
-    void aTopicThatAcceptsLossesSkipsOnlyTheRangesThatAllLack() {
+    void readersSkipOnlyTheRangesThatAreGivenUp() {
         noteHole(0);
         noteHole(2);
-        noteLackedByAll(0);
         assertThat(read(0)).isEqualTo("KAFKA_STORAGE_ERROR");
 
-        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+        noteLackedByAll(0);
 
         assertThat(read(0)).isEqualTo("1:b");
         assertThat(read(2)).isEqualTo("KAFKA_STORAGE_ERROR");
@@ -119,7 +117,6 @@ class DamagedReplicaTest {
 
     @Test
     void theAnswersOfAnEarlierEpochDoNotCount() {
-        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
         noteHole(1);
         noteLackedByAll(1);
 

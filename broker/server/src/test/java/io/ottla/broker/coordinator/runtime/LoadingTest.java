@@ -234,9 +234,8 @@ class LoadingTest {
         var table =
                 diaries.broker.service.partitions().tableOf(topic.partition().name());
         OffsetRange damage = log.health().damage().getFirst();
-        table.shard().send(turn -> table.coldReads().noteOthers(topic.partition(), damage, damage.fromOffset()));
+        table.shard().send(turn -> table.coldReads().skip(topic.partition(), damage, damage.fromOffset()));
 
-        diaries.broker.setConfig(Diary.Kind.TOPIC, "unclean.leader.election.enable", "true");
         diaries.broker.advance(2_000);
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("rain");
     }

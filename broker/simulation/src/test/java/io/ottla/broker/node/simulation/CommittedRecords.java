@@ -30,7 +30,6 @@ import java.util.function.Function;
  * The test fails if two batches have the same offset, or if a leader or a reader misses one without an {@link Excuse}.
  */
 final class CommittedRecords {
-    static final String UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 
     final PartitionId id;
     final PartitionFiles files;
@@ -45,7 +44,7 @@ final class CommittedRecords {
     private final Set<Integer> spoiled = new TreeSet<>();
 
     private int leaderId = -1;
-    private Set<Integer> cleanCandidates = Set.of();
+
     private List<Integer> replicaIds = List.of();
 
     /** The newest epoch in which a leader has acted. */
@@ -293,20 +292,7 @@ final class CommittedRecords {
         if (!now.hasLeader() && leaderId >= 0) {
             accepted.lostLeader(leaderId);
         }
-        if (now.hasLeader() && !cleanCandidates.contains(now.leader()) && "true".equals(setting(UNCLEAN_ELECTIONS))) {
-            accepted.mayLeaveOut(absentReplicas(), now.leaderEpoch() - 1);
-        }
         leaderId = now.leader();
-        cleanCandidates = new TreeSet<>(now.isr().toList());
-        cleanCandidates.addAll(now.elr().toList());
-    }
-
-    private List<SimulatedHost> absentReplicas() {
-        return files.replicas().stream()
-                .filter(host ->
-                        host.process().filter(SimulatedProcess::isServing).isEmpty()
-                                || logOn(host).isEmpty())
-                .toList();
     }
 
     /** The topic's own value of a setting, or null. */

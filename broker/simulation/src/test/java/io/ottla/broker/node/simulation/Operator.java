@@ -1,5 +1,7 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.api.discovery.GiveUpField;
+import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
@@ -15,14 +17,19 @@ import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.remote.Era;
+import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.DescribeClusterRequest;
+import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Gives commands to the node that seems to be the active controller. A command may be refused or get lost. */
@@ -121,6 +128,20 @@ record Operator(SimulatedCluster cluster) {
         Map<String, IncrementalAlterConfigs.Change> changes = new TreeMap<>();
         List.of(keys).forEach(key -> changes.put(key, new IncrementalAlterConfigs.Delete()));
         submit(new IncrementalAlterConfigs(Map.of(resource, changes), false));
+    }
+
+    /** Sends the request of {@code ottla give-up} to the partition's leader. */
+    void giveUp(PartitionId id, List<OffsetRange> wanted, Consumer<HoleReport> then) {
+        var request = new DescribeClusterRequest()
+                .unknownTaggedFields(List.of(GiveUpField.of(new GiveUpField.Request(id.name(), wanted))));
+        cluster.running(cluster.metadata().of(id).leader())
+                .filter(SimulatedProcess::isServing)
+                .ifPresent(leader -> leader.<DescribeClusterResponse>handle(
+                        ApiKey.DESCRIBE_CLUSTER,
+                        2,
+                        request,
+                        response -> GiveUpField.reportIn(response.unknownTaggedFields())
+                                .ifPresent(then)));
     }
 
     void unregister(int brokerId) {

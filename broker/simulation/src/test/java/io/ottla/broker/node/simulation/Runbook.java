@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ record Runbook(SimulatedCluster cluster) {
     /** Damage that lasts longer waits for a cut. */
     static final int RANGE_REPAIR_MS = 15_000;
 
-    private static final String GIVES_UP = CommittedRecords.UNCLEAN_ELECTIONS;
     private static final String MINIMUM = "min.insync.replicas";
 
     /** Fails unless the condition holds in time. The time begins anew after each step of the operator. */
@@ -97,20 +97,20 @@ record Runbook(SimulatedCluster cluster) {
                 offsets.stream().anyMatch(records.history::covers) ? Excuse.OPERATOR_GIVES_UP : Excuse.UNPROVEN_HOLE;
         cluster.excuses().use(excuse, records.id + " at " + offsets);
         cluster.clients().replaceWriters(records);
-        configure(records, "true");
-        until(
-                "the replicas are repaired without the lost records",
-                records,
-                () -> holdsForAll(records, log -> !log.health().isDamaged()));
-        configure(records, "false");
+        // The command names this range. The checks fail if a record in it is lost that a replica has.
+        List<OffsetRange> wanted = List.of(new OffsetRange(offsets.getFirst(), offsets.getLast() + 1));
+        until("the leader's log is written without the lost records", records, () -> {
+            cluster.operator().giveUp(records.id, wanted, report -> {});
+            return isLedWithout(records, wanted);
+        });
     }
 
-    private void configure(CommittedRecords records, String value) {
-        String topic = records.id.topic();
-        until(topic + " has " + GIVES_UP + "=" + value, records, () -> {
-            cluster.operator().configure(topic, GIVES_UP, value);
-            return value.equals(records.setting(GIVES_UP));
-        });
+    private boolean isLedWithout(CommittedRecords records, List<OffsetRange> lost) {
+        return cluster.running(cluster.metadata().of(records.id).leader())
+                .flatMap(leader -> records.logOn(leader.host))
+                .filter(log -> log.health().damage().stream()
+                        .noneMatch(range -> lost.stream().anyMatch(range::overlaps)))
+                .isPresent();
     }
 
     private void until(String what, CommittedRecords records, BooleanSupplier condition) {

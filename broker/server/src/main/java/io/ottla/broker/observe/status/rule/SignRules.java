@@ -108,13 +108,18 @@ record SignRules(int brokerId, Sign sign) {
     }
 
     private Finding damaged() {
+        TopicPartition first = sign.partition().orElseThrow();
         return of(
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
                 .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
                 .remedy(
-                        "Start the partition's other brokers, and make room for one more segment. If a Work line shows a copy that"
-                                + " waits for other replicas, lower min.insync.replicas until it is done.");
+                        "Start the partition's other brokers, and make room for one more segment. If no replica can deliver the"
+                                + " records, this names them, and tells how to give them up:",
+                        "give-up",
+                        CONNECTION,
+                        "--topic=" + first.topic(),
+                        "--partition=" + first.partition());
     }
 
     private Finding damagedAlone() {

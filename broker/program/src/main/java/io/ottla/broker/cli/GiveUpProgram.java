@@ -1,0 +1,189 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.api.discovery.GiveUpField;
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.data.repair.HoleReport;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.wire.message.DescribeClusterRequest;
+import io.ottla.wire.message.DescribeClusterResponse;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/** The command {@code ottla give-up}: names the records of a partition that no running replica has, and gives up one range of them. */
+final class GiveUpProgram extends ClientCommand {
+    private static final String TOPIC = "--topic";
+    private static final String PARTITION = "--partition";
+    private static final String OFFSETS = "--offsets";
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,18})(?:-(\\d{1,18}))?");
+
+    /** A broker that has just failed counts as running for some seconds. */
+    private static final long ANSWER_PATIENCE_MS = 20_000;
+
+    private static final long REPAIR_PATIENCE_MS = 120_000;
+
+    GiveUpProgram(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec command = CommandSpec.create();
+        command.usageMessage()
+                .description(
+                        "Names the damaged records of a partition that no running replica has. Changes nothing without --offsets.",
+                        "Needs the right Alter on the cluster.")
+                .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
+        addOptions(command);
+        return command.addOption(output.jsonOption())
+                .addOption(CommandLineModel.option(TOPIC, "NAME", "The topic.")
+                        .type(String.class)
+                        .required(true)
+                        .build())
+                .addOption(CommandLineModel.option(PARTITION, "NUMBER", "The partition.")
+                        .type(Integer.class)
+                        .required(true)
+                        .build())
+                .addOption(CommandLineModel.option(
+                                OFFSETS,
+                                "FIRST-LAST",
+                                "Gives up those records in this range for good. The others in it stay.")
+                        .type(OffsetRange.class)
+                        .converters(GiveUpProgram::range)
+                        .build());
+    }
+
+    private static OffsetRange range(String text) {
+        Matcher parts = RANGE.matcher(text);
+        if (parts.matches()) {
+            long firstOffset = Long.parseLong(parts.group(1));
+            long lastOffset = parts.group(2) == null ? firstOffset : Long.parseLong(parts.group(2));
+            if (firstOffset <= lastOffset) {
+                return new OffsetRange(firstOffset, lastOffset + 1);
+            }
+        }
+        throw new TypeConversionException("'" + text + "' is no range such as 120-139");
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException, InterruptedException {
+        TopicPartition partition = new TopicPartition(
+                CommandLineModel.value(parsed, TOPIC, String.class).orElseThrow(),
+                CommandLineModel.value(parsed, PARTITION, Integer.class).orElseThrow());
+        Optional<OffsetRange> offsets = CommandLineModel.value(parsed, OFFSETS, OffsetRange.class);
+        try (CommandClient client = connect(parsed)) {
+            HoleReport report = ask(client, partition, List.of());
+            describe(partition, report);
+            List<OffsetRange> chosen = report.holes().stream()
+                    .flatMap(hole -> offsets.flatMap(hole::within).stream())
+                    .toList();
+            if (offsets.isEmpty()) {
+                advise(report);
+            } else if (chosen.isEmpty()) {
+                return fail(
+                        ExitCode.FAILED,
+                        "gave up nothing: none of the offsets " + offsets.get() + " is lost on all running replicas");
+            } else {
+                giveUp(client, partition, chosen);
+            }
+            output.json(() -> new JsonObject()
+                    .put("unreadable", report.unreadable(), GiveUpField::toJson)
+                    .put("lost", report.holes(), GiveUpField::toJson)
+                    .putNumbers("absentBrokers", report.absent())
+                    .put("givenUp", chosen, GiveUpField::toJson));
+            return ExitCode.OK;
+        }
+    }
+
+    private void describe(TopicPartition partition, HoleReport report) {
+        if (report.unreadable().isEmpty()) {
+            say("The leader of " + partition + " knows of no damaged records.");
+        } else if (report.holes().isEmpty()) {
+            say("The leader of " + partition + " cannot read the offsets " + named(report.unreadable())
+                    + ", but other replicas can repair them.");
+        } else {
+            say("No running replica of " + partition + " has the records at the offsets " + named(report.holes())
+                    + ".");
+            if (!report.absent().isEmpty()) {
+                say("The brokers " + report.absent()
+                        + " are down, and may have them. If you can, start those instead.");
+            }
+        }
+    }
+
+    private void advise(HoleReport report) {
+        if (!report.holes().isEmpty()) {
+            say("To lose these records, repeat this command with " + OFFSETS + " "
+                    + report.holes().getFirst().fromOffset() + "-"
+                    + (report.holes().getLast().toOffset() - 1));
+        }
+    }
+
+    /** Repeats the request until the leader's log is written without the records, since a new leader has not heard it. */
+    private void giveUp(BrokerCalls brokers, TopicPartition partition, List<OffsetRange> chosen)
+            throws IOException, InterruptedException {
+        Patience patience = new Patience(ClientClock.REAL, REPAIR_PATIENCE_MS);
+        HoleReport report = ask(brokers, partition, chosen);
+        while (report.unreadable().stream().anyMatch(range -> chosen.stream().anyMatch(range::overlaps))) {
+            if (patience.isOver()) {
+                throw new IOException("the leader still cannot read the offsets " + named(report.unreadable())
+                        + ", and forgets this request if it restarts. 'ottla status' tells what its repair waits for");
+            }
+            patience.pause();
+            report = ask(brokers, partition, chosen);
+        }
+        say("Gave up the offsets " + named(chosen) + ". Readers of " + partition + " go on after them.");
+    }
+
+    private static String named(List<OffsetRange> ranges) {
+        return ranges.stream().map(OffsetRange::toString).collect(Collectors.joining(", "));
+    }
+
+    private static HoleReport ask(BrokerCalls brokers, TopicPartition partition, List<OffsetRange> wanted)
+            throws IOException, InterruptedException {
+        var request = new DescribeClusterRequest()
+                .unknownTaggedFields(List.of(GiveUpField.of(new GiveUpField.Request(partition, wanted))));
+        // A wrong address fails here, without the retries.
+        Topics.none(brokers);
+        return new Patience(ClientClock.REAL, ANSWER_PATIENCE_MS).ask(() -> {
+            int leaderId = leaderOf(brokers, partition);
+            if (leaderId < 0) {
+                throw new IOException(partition + " has no leader; see 'ottla status'");
+            }
+            HoleReport report = GiveUpField.reportIn(brokers.ask(leaderId, request, DescribeClusterResponse.class)
+                            .unknownTaggedFields())
+                    .orElseThrow(() -> new LastingException("you lack the right Alter on the cluster, or broker "
+                            + leaderId + " runs Kafka or a release up to 1.2.0"));
+            if (report.refusal().isPresent()) {
+                String message = "cannot look at " + partition + ": "
+                        + report.refusal().get().reason();
+                throw report.refusal().get().mayPass() ? new IOException(message) : new LastingException(message);
+            }
+            return report;
+        });
+    }
+
+    private static int leaderOf(BrokerCalls brokers, TopicPartition partition) throws IOException {
+        var known = Topics.partitions(Topics.named(brokers, List.of(partition.topic())))
+                .get(partition);
+        if (known == null) {
+            throw new LastingException(
+                    "there is no partition " + partition + ", or you lack the right Describe on its topic");
+        }
+        return known.leaderId();
+    }
+}

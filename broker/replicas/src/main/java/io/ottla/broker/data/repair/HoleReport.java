@@ -1,0 +1,29 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.storage.log.OffsetRange;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A leader's answer to {@code ottla give-up}. Immutable.
+ *
+ * @param refusal why the broker has not looked at the log; empty if it has
+ * @param unreadable the offsets that the leader cannot read
+ * @param holes those among them that no running replica has
+ * @param givenUp the holes that this request has given up
+ * @param absent the replicas whose brokers are down. They may have the records
+ */
+public record HoleReport(
+        Optional<Refusal> refusal,
+        List<OffsetRange> unreadable,
+        List<OffsetRange> holes,
+        List<OffsetRange> givenUp,
+        List<Integer> absent) {
+
+    /** @param mayPass true if the same request may succeed later */
+    public record Refusal(String reason, boolean mayPass) {}
+
+    public static HoleReport refused(String reason, boolean mayPass) {
+        return new HoleReport(Optional.of(new Refusal(reason, mayPass)), List.of(), List.of(), List.of(), List.of());
+    }
+}

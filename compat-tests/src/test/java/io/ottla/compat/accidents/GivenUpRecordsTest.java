@@ -1,0 +1,144 @@
+package io.ottla.compat.accidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Guarantee;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator follows the advice for a hole while a node is away. No record outside the hole is lost. */
+@Tag("long")
+@Guarantee("given-up-range")
+class GivenUpRecordsTest {
+    private static final String TOPIC = "orders";
+    private static final TopicPartition DAMAGED = new TopicPartition(TOPIC, 0);
+    private static final TopicPartition INTACT = new TopicPartition(TOPIC, 1);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private ThreeNodes nodes;
+
+    @BeforeEach
+    void prepare() {
+        nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofMinutes(3));
+    }
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    @Test
+    void theIntactPartitionKeepsItsRecordsIfItsLeaderFailsAndTheAbsentNodeReturnsFirst() throws Exception {
+        nodes.found();
+        NewTopic topic = new NewTopic(TOPIC, Map.of(0, List.of(1, 3), 1, List.of(2, 3)))
+                .configs(Map.of("min.insync.replicas", "1"));
+        nodes.admin().createTopics(List.of(topic)).all().get();
+        write(100);
+        nodes.stop(3);
+        write(100);
+        nodes.stop(1);
+        nodes.log(1, DAMAGED).flipBit(StoredLog.RECORDS_AT);
+        nodes.start(1);
+
+        followAdvice();
+        assertThat(read(DAMAGED)).hasSize(199).doesNotContain(1L);
+        nodes.stop(2);
+        nodes.start(3);
+        nodes.patience()
+                .await(
+                        "node 3 to copy",
+                        () -> nodes.log(3, DAMAGED).batches().limit()
+                                >= nodes.log(1, DAMAGED).batches().limit());
+        // An unclean election waits 10 s at most.
+        Thread.sleep(12_000);
+        nodes.start(2);
+        nodes.patience().await("both replicas to be in sync", () -> inSync(INTACT) == 2);
+
+        assertThat(read(INTACT)).hasSize(200);
+        assertThat(read(DAMAGED)).hasSizeBetween(199, 200);
+    }
+
+    /** Runs the command that {@code ottla status} prints, and then the one that this command advises. */
+    private void followAdvice() throws InterruptedException {
+        AtomicReference<String> line = new AtomicReference<>();
+        try (Consumer<byte[], byte[]> stuck = consumerOf(DAMAGED)) {
+            nodes.patience().await("the advice", () -> {
+                stuck.poll(Duration.ofMillis(500));
+                nodes.terminal()
+                        .status()
+                        .finding("replica-damaged")
+                        .flatMap(StatusAnswer.Finding::command)
+                        .ifPresent(line::set);
+                return line.get() != null;
+            });
+        }
+        ToolResult named = nodes.terminal().run(line.get());
+        assertThat(named.text()).as("%s: %s", line, named).contains("at the offsets 1 to 1.", "The brokers [3] are down", "with --offsets 1-1");
+
+        ToolResult beside = nodes.terminal().run(line.get() + " --offsets 2-50");
+        assertThat(beside.exitCode()).isOne();
+        assertThat(beside.errors()).contains("gave up nothing");
+        ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-1");
+        assertThat(done.exitCode()).as(done.toString()).isZero();
+    }
+
+    private int inSync(TopicPartition partition) throws ExecutionException, InterruptedException {
+        var topic = nodes.admin()
+                .describeTopics(List.of(TOPIC))
+                .allTopicNames()
+                .get()
+                .get(TOPIC);
+        return topic.partitions().get(partition.partition()).isr().size();
+    }
+
+    /** Each record is a batch of its own. */
+    private void write(int count) throws Exception {
+        try (Producer<Long, byte[]> producer = nodes.numbers().producer(Map.of("linger.ms", 0))) {
+            for (int i = 0; i < 2 * count; i++) {
+                producer.send(new ProducerRecord<>(TOPIC, i % 2, 0L, new byte[100]))
+                        .get();
+            }
+        }
+    }
+
+    private Consumer<byte[], byte[]> consumerOf(TopicPartition partition) {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", nodes.cluster().bootstrap(), "auto.offset.reset", "earliest");
+        var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        consumer.assign(List.of(partition));
+        return consumer;
+    }
+
+    private List<Long> read(TopicPartition partition) throws InterruptedException {
+        List<Long> offsets = new ArrayList<>();
+        try (Consumer<byte[], byte[]> consumer = consumerOf(partition)) {
+            nodes.patience().await("the end of " + partition, () -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
+                return consumer.currentLag(partition).orElse(1) == 0;
+            });
+        }
+        return offsets;
+    }
+}
