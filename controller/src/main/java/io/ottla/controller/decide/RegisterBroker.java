@@ -103,7 +103,8 @@ public record RegisterBroker(
                 sameIncarnation != null && sameIncarnation.inControlledShutdown(),
                 false,
                 input.version().hasDirectoryAssignment() ? logDirs : List.of(),
-                Optional.empty());
+                Optional.empty(),
+                0);
     }
 
     private void cleanUpAfter(BrokerRegistration existing, DecisionInput input, PartitionUpdates updates) {

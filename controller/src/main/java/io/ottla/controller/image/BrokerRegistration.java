@@ -1,8 +1,11 @@
 package io.ottla.controller.image;
 
+import io.ottla.wire.api.PrivateTags;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,8 @@ import org.pcollections.TreePMap;
  * @param directories the ids of its data folders that are online, sorted
  * @param cordonedDirectories the ids of the data folders that get no new replicas; empty until the broker has reported
  *     them
+ * @param departures how often the broker has ceased to be active in this epoch. Each node counts as it replays the log,
+ *     and only snapshots store the number
  */
 public record BrokerRegistration(
         int id,
@@ -33,7 +38,8 @@ public record BrokerRegistration(
         boolean inControlledShutdown,
         boolean migratingZkBroker,
         List<Uuid> directories,
-        Optional<List<Uuid>> cordonedDirectories) {
+        Optional<List<Uuid>> cordonedDirectories,
+        int departures) {
 
     /**
      * The feature by which a broker says that it {@link #heals}. It exists only in registrations: it is never finalised,
@@ -53,6 +59,9 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #marksCompactions}, in the same way. */
     public static final String MARKS_FEATURE = "ottla.marks.compactions";
 
+    /** The feature by which a broker says that it {@link #refusesDeparted}, in the same way. */
+    public static final String REFUSES_DEPARTED_FEATURE = "ottla.refuses.departed";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -61,7 +70,8 @@ public record BrokerRegistration(
         cordonedDirectories = cordonedDirectories.map(List::copyOf);
     }
 
-    static BrokerRegistration of(RegisterBrokerRecord record) {
+    /** @param before the broker's registration so far, or null */
+    static BrokerRegistration of(RegisterBrokerRecord record, BrokerRegistration before) {
         TreePMap<String, ListenerEndpoint> listeners = TreePMap.empty();
         for (RegisterBrokerRecord.BrokerEndpoint endpoint : record.endPoints()) {
             listeners = listeners.plus(
@@ -85,10 +95,21 @@ public record BrokerRegistration(
                 record.inControlledShutdown(),
                 record.isMigratingZkBroker(),
                 record.logDirs(),
-                Optional.ofNullable(record.cordonedLogDirs()));
+                Optional.ofNullable(record.cordonedLogDirs()),
+                before != null && before.epoch == record.brokerEpoch() ? before.departures : departuresIn(record));
+    }
+
+    private static int departuresIn(RegisterBrokerRecord record) {
+        for (RawTaggedField field : record.unknownTaggedFields()) {
+            if (field.tag() == PrivateTags.DEPARTURES && field.data().length == Integer.BYTES) {
+                return ByteBuffer.wrap(field.data()).getInt();
+            }
+        }
+        return 0;
     }
 
     BrokerRegistration merge(BrokerRegistrationChangeRecord change) {
+        boolean leaves = isActive() && (change.fenced() == FENCE || change.inControlledShutdown() == 1);
         return new BrokerRegistration(
                 id,
                 epoch,
@@ -113,7 +134,8 @@ public record BrokerRegistration(
                 },
                 migratingZkBroker,
                 change.logDirs().isEmpty() ? directories : change.logDirs(),
-                change.cordonedLogDirs() == null ? cordonedDirectories : Optional.of(change.cordonedLogDirs()));
+                change.cordonedLogDirs() == null ? cordonedDirectories : Optional.of(change.cordonedLogDirs()),
+                leaves ? departures + 1 : departures);
     }
 
     BrokerRegistration withFenced(boolean newFenced) {
@@ -154,12 +176,26 @@ public record BrokerRegistration(
         if (version.hasCordonedDirectories()) {
             record.cordonedLogDirs(cordonedDirectories.orElse(null));
         }
+        if (departures > 0) {
+            byte[] count = ByteBuffer.allocate(Integer.BYTES).putInt(departures).array();
+            record.unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.DEPARTURES, count)));
+        }
         return record;
     }
 
     /** Tells if the broker may lead partitions and be in sync: it is neither fenced nor shutting down. */
     public boolean isActive() {
         return !fenced && !inControlledShutdown;
+    }
+
+    /** Tells if the broker was active in this epoch, and no longer is. A starting broker has not left. */
+    public boolean hasLeft() {
+        return departures > 0 && !isActive();
+    }
+
+    /** Tells if the broker, as a leader, refuses the fetches of a broker that {@link #hasLeft}. */
+    public boolean refusesDeparted() {
+        return features.containsKey(REFUSES_DEPARTED_FEATURE);
     }
 
     /**

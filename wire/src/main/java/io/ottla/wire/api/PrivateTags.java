@@ -20,6 +20,7 @@ import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ReadShareGroupStateResponse;
 import io.ottla.wire.message.VoteRequest;
 import io.ottla.wire.message.WriteShareGroupStateRequest;
+import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import io.ottla.wire.record.share.ShareSnapshotValue;
 import io.ottla.wire.record.share.ShareUpdateValue;
 import java.lang.annotation.ElementType;
@@ -130,6 +131,10 @@ public final class PrivateTags {
         ShareUpdateValue.class
     })
     public static final int SHARE_STATE = 15_000;
+
+    /** Counts in a snapshot how often a broker has ceased to be active. */
+    @CarriedBy(RegisterBrokerRecord.class)
+    public static final int DEPARTURES = 15_000;
 
     /** Names a candidate's voters. */
     @CarriedBy(VoteRequest.class)

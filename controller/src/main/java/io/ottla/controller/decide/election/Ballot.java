@@ -3,22 +3,20 @@ package io.ottla.controller.decide.election;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
-import io.ottla.storage.log.LogTrust;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides if the reported logs of a partition are enough to elect a leader. The time that the partition waits for the
- * missing replicas depends on what they may have:
+ * Decides if the reported logs of a partition are enough to elect a leader. The partition waits for each replica without
+ * a report, unless an {@link AbsentLog} proves that the replica has nothing more. The time depends on the evidence:
  *
  * <pre>
- *                                                          missing replicas are down   one is starting
+ *                                                          awaited replicas are down   one is starting
  *   the election is unclean, or the last leader is
  *     whole and still in sync (clusters without ELR)       no wait                     10 s
- *   all committed records are there, two logs are whole    10 s                        30 s
- *   no missing replica is in sync or eligible, and
- *     all committed records are there                      30 s                        30 s
- *     the last leader's log is not known to be short       5 minutes                   no limit
+ *   all committed records are there, and
+ *     two logs are whole                                   10 s                        30 s
+ *     no awaited replica is in sync or eligible            30 s                        30 s
  *   otherwise                                              no limit                    no limit
  * </pre>
  *
@@ -33,7 +31,6 @@ public record Ballot(
         PartitionRegistration partition, int minIsr, List<LogSummary> logs, Missing missing, long waitedMs) {
     private static final long SHORT_WAIT_MS = 10_000;
     private static final long LONGER_WAIT_MS = 30_000;
-    private static final long LONGEST_WAIT_MS = 300_000;
     private static final long NO_LIMIT = Long.MAX_VALUE;
 
     /**
@@ -71,7 +68,8 @@ public record Ballot(
     }
 
     private long waitMs(LogSummary best, Election election) {
-        if (missing.replicas().isEmpty()) {
+        ReplicaList awaited = awaited(best);
+        if (awaited.isEmpty()) {
             return 0;
         }
         if (election == Election.UNCLEAN
@@ -82,19 +80,18 @@ public record Ballot(
         if ((isComplete(best) || isPresumedComplete) && wholeLogs() >= 2) {
             return missing.isStarting() ? LONGER_WAIT_MS : SHORT_WAIT_MS;
         }
-        if (!partition
+        boolean mayOneLead = !partition
                 .isr()
                 .union(partition.elr())
-                .filter(missing.replicas()::contains)
-                .isEmpty()) {
-            return NO_LIMIT;
-        }
-        if (isComplete(best)) {
-            return LONGER_WAIT_MS;
-        }
-        boolean isLastLeaderBack =
-                logs.stream().anyMatch(log -> log.replica() == lastLeader() && log.trust() != LogTrust.SHORT);
-        return isLastLeaderBack && !missing.isStarting() ? LONGEST_WAIT_MS : NO_LIMIT;
+                .filter(awaited::contains)
+                .isEmpty();
+        return isComplete(best) && !mayOneLead ? LONGER_WAIT_MS : NO_LIMIT;
+    }
+
+    /** The missing replicas that may have a committed record which {@code best} lacks. */
+    private ReplicaList awaited(LogSummary best) {
+        return missing.replicas()
+                .filter(id -> logs.stream().noneMatch(log -> log.covered().contains(id) && log.isPrefixOf(best)));
     }
 
     /**

@@ -10,6 +10,9 @@
  *                                    LogChoice    which log is the best?
  * </pre>
  *
- * The commands that act on these choices are in {@link io.ottla.controller.decide.partition}.
+ * A replica whose broker is away sends no report. Its leader has noted an {@link
+ * io.ottla.controller.decide.election.AbsentLog}, which may show that it has nothing more.
+ *
+ * <p>The commands that act on these choices are in {@link io.ottla.controller.decide.partition}.
  */
 package io.ottla.controller.decide.election;

@@ -41,9 +41,10 @@ final class BallotTest {
             the same after a power failure    | 00? 00? unheard | 1 | last=3 elr=3    | nobody
             one log and an eligible replica   | 00 down         | 2 | last=1 elr=2    | nobody
             the last leader is whole          | 00 down         | 1 | last=1          | 1 by LOGS after 30 s
-            the last leader is unsure         | 0? 00? down     | 1 | last=1          | 2 by NONE after 300 s
-            another log is being recovered    | 0? 00? starting | 1 | last=1          | nobody
-            the last leader is short          | 0! 00 down      | 2 | last=1          | nobody
+            the last leader is unsure         | 0? 00? down     | 1 | last=1          | nobody
+            the third has provably no more    | 0!> 00! down    | 2 | last=1          | 2 by NONE after 0 s
+            only the losing side proves that  | 00!> 01! down   | 2 | last=2          | nobody
+            the second may have more          | 00!> down down  | 2 | last=1          | nobody
             without ELR it is whole           | 00 down         | 1 | isr=1           | 1 by LOGS after 0 s
             without ELR another is starting   | 00 starting     | 1 | isr=1           | 1 by LOGS after 10 s
             without ELR it is empty           | ! down          | 1 | isr=1           | nobody
@@ -60,7 +61,7 @@ final class BallotTest {
         PartitionRegistration partition = partition(replicas, metadata);
         Election election = metadata.contains("unclean") ? Election.UNCLEAN : Election.CLEAN;
 
-        Optional<String> result = Stream.of(0, 9, 10, 29, 30, 299, 300, 1_000_000)
+        Optional<String> result = Stream.of(0, 9, 10, 29, 30, 1_000_000)
                 .flatMap(seconds -> new Ballot(partition, minIsr, reported, missing, seconds * 1_000L)
                                 .result(election)
                                 .map(elected ->

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide.election;
 
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * Reads logs from a short notation. Each digit is a record, and names its leader epoch. An underscore is a record that
  * retention has deleted, and a slash stands at the high watermark. Suffixes: {@code ?} unsure, {@code !} short, {@code *}
- * damaged.
+ * damaged, {@code >} covers the absent replica 3.
  */
 public final class Logs {
     private Logs() {}
@@ -32,6 +33,7 @@ public final class Logs {
         LogTrust atBest = text.contains("?") ? LogTrust.UNSURE : LogTrust.SURE;
         LogTrust trust = text.contains("!") ? LogTrust.SHORT : atBest;
         return new LogSummary(
-                replica, trust, text.contains("*"), records.length(), Math.max(0, text.indexOf('/')), epochs);
+                        replica, trust, text.contains("*"), records.length(), Math.max(0, text.indexOf('/')), epochs)
+                .covering(text.contains(">") ? ReplicaList.of(3) : ReplicaList.EMPTY);
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
@@ -243,6 +244,12 @@ public final class ReplicatedPartitions {
                 replication == null ? Long.MAX_VALUE : replication.awaitedOffset(pauseMs, turn.steadyMs()),
                 partition.lackedOffset(),
                 partition.log().space().isShort(turn.nowMs()) ? 0 : holdMs);
+    }
+
+    /** True if this broker leads, and each of these replicas has fetched in its epoch. */
+    public static boolean isFollowedBy(Partition partition, ReplicaList replicas) {
+        Replication replication = partition.replication();
+        return replication != null && replicas.filter(replication::hasFetched).equals(replicas);
     }
 
     /** True if the follower is in sync, or the controller has been asked to add it. */

@@ -107,7 +107,8 @@ public final class Replication {
     /**
      * The error for a follower's fetch, or {@link ErrorCode#NONE}. If the leader does not know the follower, the
      * leader's metadata may be out of date. So the follower gets an error after which it tries again. A fetch from
-     * before the follower's last start is refused, because the follower may have lost records since.
+     * before the follower's last start is refused, because the follower may have lost records since. So is that
+     * of a broker that has left: an election may rely on its log staying as it is ({@code AbsentLog}).
      */
     public ErrorCode refusal(FollowerId id) {
         Follower follower = find(id.brokerId());
@@ -116,7 +117,14 @@ public final class Replication {
         }
         boolean outdated = id.brokerEpoch() != ReplicaBrokers.NO_EPOCH
                 && id.brokerEpoch() < Math.max(follower.brokerEpoch(), brokers.epochOf(id.brokerId()));
-        return outdated ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
+        boolean hasLeft = brokers.hasLeft(id.brokerId()) && id.brokerEpoch() <= brokers.epochOf(id.brokerId());
+        return outdated || hasLeft ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
+    }
+
+    /** True if the follower has fetched in this leader epoch. It then has no record that the leader lacks. */
+    public boolean hasFetched(int replicaId) {
+        Follower follower = find(replicaId);
+        return follower != null && follower.logEndOffset() >= 0;
     }
 
     /**

@@ -101,6 +101,11 @@ final class Leader implements ReplicaBrokers {
     }
 
     @Override
+    public boolean hasLeft(int brokerId) {
+        return false;
+    }
+
+    @Override
     public boolean isActive(int brokerId) {
         return epochs.containsKey(brokerId) && !inactive.contains(brokerId);
     }

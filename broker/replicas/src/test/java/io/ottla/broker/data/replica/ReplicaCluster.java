@@ -352,6 +352,11 @@ final class ReplicaCluster {
         }
 
         @Override
+        public boolean hasLeft(int brokerId) {
+            return false;
+        }
+
+        @Override
         public boolean isActive(int brokerId) {
             return !metadata.get(seen).fenced().contains(brokerId);
         }

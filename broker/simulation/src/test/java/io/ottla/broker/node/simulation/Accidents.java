@@ -62,6 +62,9 @@ final class Accidents {
         COMPACTED_DAMAGED(3),
         ALL_DOWN_AND_DAMAGED(4),
         ONE_NEVER_RETURNS(1),
+        POWER_FAILURE_WITHOUT_ONE(2),
+        RESET_OF_ONE_OF_TWO(1),
+        POWER_FAILURE_AS_ONE_LEAVES(2),
         ONE_SURVIVOR(1),
         LONG_ABSENCE(2),
         WRONG_DEFAULT(1),
@@ -130,6 +133,9 @@ final class Accidents {
             case COMPACTED_DAMAGED -> damageCompacted();
             case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
             case ONE_NEVER_RETURNS -> loseOne();
+            case POWER_FAILURE_WITHOUT_ONE -> new AbsentNode(cluster, victim).afterItsDeparture();
+            case RESET_OF_ONE_OF_TWO -> new AbsentNode(cluster, victim).withTwoReplicas();
+            case POWER_FAILURE_AS_ONE_LEAVES -> new AbsentNode(cluster, victim).duringItsDeparture();
             case ONE_SURVIVOR -> loseTwo();
             case LONG_ABSENCE -> stayAway();
             case WRONG_DEFAULT -> mistype();
@@ -140,11 +146,21 @@ final class Accidents {
             case ONE_BATCH_DAMAGED_EVERYWHERE -> new SharedAccidents(cluster, disks).damageOneBatch();
             case SERIES -> series();
         };
-        new Runbook(cluster)
-                .await("writes go on after " + kind, withinMs, cluster.clients().progress(SimulatedWriter.class));
+        awaitWrites(kind.toString(), withinMs);
+        if (victim.process().isEmpty() && random.nextBoolean()) {
+            awaitWrites("a power failure without the node", new AbsentNode(cluster, victim).failPowerOfOthers());
+        }
         if (random.nextBoolean()) {
             victim.returnAfterAll();
         }
+    }
+
+    private void awaitWrites(String after, int withinMs) {
+        new Runbook(cluster)
+                .await(
+                        "writes go on after " + after,
+                        withinMs,
+                        cluster.clients().progress(SimulatedWriter.class));
     }
 
     /** Lets the clients fill a few segments quickly. */

@@ -23,8 +23,12 @@ record LostEnds(SimulatedCluster cluster) {
     }
 
     void cut(PartitionId id, long fromOffset) {
+        cut(id, fromOffset, cluster.hosts());
+    }
+
+    void cut(PartitionId id, long fromOffset, List<SimulatedHost> hosts) {
         cluster.log().expectFindings();
-        for (SimulatedHost host : cluster.hosts()) {
+        for (SimulatedHost host : hosts) {
             cluster.checks()
                     .harm(
                             host,

@@ -1,0 +1,125 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.Guarantee;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The nodes 1 and 2 lose power while node 3 is away. The partition waits only if node 3 may have more records. */
+@Tag("long")
+@Guarantee("absent-replica")
+class PowerFailureWithoutANodeTest {
+    private static final int LONG_WAIT_MS = 400_000;
+
+    private final ScriptedPartition partition = new ScriptedPartition(1);
+    private final SimulatedCluster cluster = partition.cluster;
+
+    @BeforeEach
+    void fill() {
+        cluster.log().expectFindings();
+        partition.fill(4);
+    }
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    @Test
+    void anIdleLogIsEnoughAfterTwoPowerFailures() {
+        killThirdAndSettle();
+        failPower(1, 2);
+        failPower(1, 2);
+
+        awaitLeader();
+        assertThat(partition.offsets(partition.state().leader())).hasSize(4);
+    }
+
+    @Test
+    void oneOfTwoReplicasIsEnough() {
+        partition.create(List.of(1, 3));
+        partition.configure("min.insync.replicas", "1");
+        partition.fill(4);
+        killThirdAndSettle();
+        partition.fill(1);
+        failPower(1);
+
+        awaitLeader();
+        assertThat(partition.offsets(1)).hasSizeGreaterThanOrEqualTo(4);
+    }
+
+    @Test
+    void logsThatEndBeforeTheAbsentOneWait() {
+        killThirdAndSettle();
+
+        assertThirdIsAwaitedAfterLossFrom(3, 4);
+    }
+
+    /** Node 3 keeps its broker epoch, and the leader has no time to note its second departure. */
+    @Test
+    void aNodeThatWasBackInBetweenIsAwaited() {
+        partition.node(3).pause(15_000);
+        partition.await("node 3 is fenced", () -> !isThirdActive());
+        cluster.run(AbsentNode.SETTLES_MS);
+        cluster.host(1).kill();
+        partition.await("node 3 is in sync", () -> partition.state().isr().contains(3));
+        partition.await("node 1 is out", () -> !partition.state().isr().contains(1));
+        partition.fill(1);
+        cluster.host(2).kill();
+        cluster.host(3).kill();
+
+        assertThirdIsAwaitedAfterLossFrom(4, 5);
+    }
+
+    @Test
+    void aFencedNodeCopiesNothing() {
+        cluster.network().separate(List.of(3, -3), List.of(-1, -2));
+        cluster.network().separate(List.of(3), List.of(-3));
+        partition.await("node 3 is fenced", () -> !isThirdActive());
+        cluster.run(AbsentNode.SETTLES_MS);
+        partition.fill(1);
+        cluster.run(AbsentNode.SETTLES_MS);
+
+        assertThat(partition.offsets(3)).hasSize(4);
+    }
+
+    private void assertThirdIsAwaitedAfterLossFrom(long offset, int records) {
+        cluster.hosts().forEach(SimulatedHost::kill);
+        new LostEnds(cluster).cut(partition.id(), offset, List.of(cluster.host(1), cluster.host(2)));
+        failPower(1, 2);
+        cluster.run(LONG_WAIT_MS);
+        assertThat(partition.state().hasLeader()).isFalse();
+
+        partition.start(3);
+        partition.awaitSound();
+        assertThat(partition.offsets(1)).hasSize(records);
+    }
+
+    private void killThirdAndSettle() {
+        cluster.host(3).kill();
+        partition.await("node 3 is fenced", () -> !isThirdActive());
+        cluster.run(AbsentNode.SETTLES_MS);
+    }
+
+    private boolean isThirdActive() {
+        return cluster.metadata().image().nodes().isActive(3);
+    }
+
+    private void failPower(Integer... nodes) {
+        List.of(nodes).forEach(node -> cluster.host(node).losePower());
+        List.of(nodes).forEach(node -> cluster.host(node).start());
+        List.of(nodes).forEach(partition::start);
+    }
+
+    private void awaitLeader() {
+        cluster.run(1_000);
+        cluster.runUntil(
+                "a node leads",
+                AbsentNode.SERVES_WITHIN_MS,
+                () -> partition.state().hasLeader());
+    }
+}
