@@ -29,8 +29,8 @@ public interface SessionView {
     /** True if another process took the id while this incarnation was unheard, and its session would still last. */
     boolean wasReplacedEarly(int brokerId, Uuid incarnationId, long nowMs);
 
-    /** True if the node copies the metadata log from this controller. A broker does so before it registers. */
-    boolean fetchesMetadata(int nodeId, long nowMs);
+    /** True if the node has fetched the metadata log from this controller. A broker does so before it registers. */
+    boolean hasFetchedMetadata(int nodeId);
 
     /** The time at which this controller has unfenced an active broker, or else has taken over. */
     long activeSinceMs(int brokerId);

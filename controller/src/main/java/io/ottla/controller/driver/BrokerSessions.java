@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     private final int ownId;
     private final ControllerSettings.Sessions settings;
-    private final Fetchers fetchers;
+    private final IntPredicate fetchers;
     private final ShortSessions shortSessions = new ShortSessions();
     private final ReportedLogs logs = new ReportedLogs();
     private final BrokenLinks links;
@@ -105,17 +106,14 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         }
     }
 
-    /** The nodes that copy the metadata log from this controller. */
-    @FunctionalInterface
-    public interface Fetchers {
-        boolean contains(int nodeId, long nowMs);
-    }
-
     /** A broker whose session has expired. */
     record Stale(int brokerId, long brokerEpoch, long silentMs) {}
 
-    /** @param ownId the id of the broker in this process; -1 if there are other controllers */
-    public BrokerSessions(int ownId, ControllerSettings.Sessions settings, Fetchers fetchers) {
+    /**
+     * @param ownId the id of the broker in this process; -1 if there are other controllers
+     * @param fetchers true for the id of a node that has fetched the metadata log from this controller
+     */
+    public BrokerSessions(int ownId, ControllerSettings.Sessions settings, IntPredicate fetchers) {
         this.ownId = ownId;
         this.settings = settings;
         this.fetchers = fetchers;
@@ -299,8 +297,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
-    public boolean fetchesMetadata(int nodeId, long nowMs) {
-        return fetchers.contains(nodeId, nowMs);
+    public boolean hasFetchedMetadata(int nodeId) {
+        return fetchers.test(nodeId);
     }
 
     @Override

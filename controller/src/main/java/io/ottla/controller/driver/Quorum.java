@@ -240,8 +240,8 @@ final class Quorum {
     }
 
     /** The broker of this node follows without fetching. */
-    boolean isFollowedBy(int nodeId, long nowMs) {
-        return nodeId == core.self().id() || core.isFollowedBy(nodeId, clock.at(nowMs));
+    boolean isFollowedBy(int nodeId) {
+        return nodeId == core.self().id() || core.isFollowedBy(nodeId);
     }
 
     /** The silence of the leader before this node. Called once in each epoch that this node leads. */

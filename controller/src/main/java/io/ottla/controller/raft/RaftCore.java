@@ -107,11 +107,9 @@ public final class RaftCore {
         return member.role instanceof Role.Leader ? member.followers.all() : List.of();
     }
 
-    /** Tells if this node leads, and the other has fetched lately. */
-    public boolean isFollowedBy(int nodeId, long nowMs) {
-        return followers().stream()
-                .anyMatch(other ->
-                        other.key().id() == nodeId && nowMs - other.fetchedAtMs() <= member.timeouts.leaderMs());
+    /** Tells if this node leads, and the other has fetched in this epoch. */
+    public boolean isFollowedBy(int nodeId) {
+        return followers().stream().anyMatch(other -> other.key().id() == nodeId);
     }
 
     /** True from a start with {@link Forgotten} until the member has caught up. The caller keeps this over restarts. */

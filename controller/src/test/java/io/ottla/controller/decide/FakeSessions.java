@@ -20,6 +20,7 @@ public final class FakeSessions implements SessionView {
     private ReportedLogs logs = new ReportedLogs();
     private final BrokenLinks links = new BrokenLinks(9_000);
     private final Set<Integer> inherited = new TreeSet<>();
+    private final Set<Integer> fetchers = new TreeSet<>();
     /** The time of the next decision. Tests may change it. */
     public long nowMs = 1_000_000;
 
@@ -72,6 +73,10 @@ public final class FakeSessions implements SessionView {
         return Long.valueOf(brokerEpoch).equals(validEpochs.get(brokerId));
     }
 
+    public void noteFetchOf(int nodeId) {
+        fetchers.add(nodeId);
+    }
+
     @Override
     public boolean isUnheard(int brokerId) {
         return inherited.contains(brokerId);
@@ -93,8 +98,8 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
-    public boolean fetchesMetadata(int nodeId, long atMs) {
-        return false;
+    public boolean hasFetchedMetadata(int nodeId) {
+        return fetchers.contains(nodeId);
     }
 
     @Override

@@ -78,7 +78,7 @@ final class CopiedBrokerTest {
 
     @Test
     void aControllerThatHasFollowedAnotherPresumesNoEnd() {
-        var sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true), (id, atMs) -> false);
+        var sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true), id -> false);
         sessions.activate(harness.image(), 0);
         assertThat(sessions.mayHaveEndedUnseen(ID)).isTrue();
 

@@ -17,7 +17,7 @@ final class InheritedSessionTest {
             DecidingCluster.latest().withBrokers(BROKER).image();
     private final long takenOverAt = image.applied().offset();
     private final BrokerSessions sessions =
-            new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true), (id, atMs) -> false);
+            new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true), id -> false);
 
     InheritedSessionTest() {
         sessions.activate(image, 0);

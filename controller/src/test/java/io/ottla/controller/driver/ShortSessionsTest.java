@@ -48,7 +48,7 @@ final class ShortSessionsTest {
     }
 
     private void activate(boolean mayBeShort) {
-        sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, mayBeShort), (id, atMs) -> false);
+        sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, mayBeShort), id -> false);
         sessions.activate(cluster.image(), nowMs);
     }
 

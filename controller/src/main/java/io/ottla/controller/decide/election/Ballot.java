@@ -37,8 +37,8 @@ public record Ballot(
      * The replicas without a report.
      *
      * @param isStarting true if one of them runs, and will probably report
-     * @param wentWithReporter true if none of them was heard since a time when a reporting replica was in sync or
-     *     eligible, as after a crash of all nodes. They have then had no chance to commit records on their own
+     * @param wentWithReporter true if none of them has sent a heartbeat or got metadata since a time when a reporting
+     *     replica was in sync or eligible, as after a crash of all nodes
      */
     public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter) {}
 
@@ -76,8 +76,7 @@ public record Ballot(
                 || (containsLastLeader(best) && partition.isr().contains(lastLeader()))) {
             return missing.isStarting() ? SHORT_WAIT_MS : 0;
         }
-        boolean isPresumedComplete = missing.wentWithReporter() && wholeLogs() == logs.size() && containsAll(best);
-        if ((isComplete(best) || isPresumedComplete) && wholeLogs() >= 2) {
+        if (isComplete(best) && wholeLogs() >= 2) {
             return missing.isStarting() ? LONGER_WAIT_MS : SHORT_WAIT_MS;
         }
         boolean mayOneLead = !partition
@@ -95,11 +94,19 @@ public record Ballot(
     }
 
     /**
-     * Tells if {@code best} has all committed records. The last leader had them all. And each of them reached {@code
-     * minIsr} replicas, so it is in a whole log if fewer than {@code minIsr} logs are in doubt.
+     * Tells if {@code best} has all committed records. There are three proofs:
+     *
+     * <ul>
+     *   <li>The last leader had them all.
+     *   <li>Each of them has reached {@code minIsr} replicas, so it is in a whole log if fewer logs are in doubt.
+     *   <li>A missing leader commits nothing without a replica until it learns that this replica is neither in sync nor
+     *       eligible. If it went down together with a reporter, it has not learned that.
+     * </ul>
      */
     private boolean isComplete(LogSummary best) {
-        return containsLastLeader(best) || (partition.replicas().size() - wholeLogs() < minIsr && containsAll(best));
+        boolean isEachInAWholeLog = partition.replicas().size() - wholeLogs() < minIsr
+                || (missing.wentWithReporter() && wholeLogs() == logs.size());
+        return containsLastLeader(best) || (isEachInAWholeLog && containsAll(best));
     }
 
     private boolean containsLastLeader(LogSummary best) {

@@ -31,7 +31,7 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
                 entries.stream().map(entry -> entry.report().log()).toList();
         Ballot.Missing missing = missing(id, partition, logs);
         long lastMs = entries.stream()
-                .mapToLong(entry -> waitsSinceMs(entry, missing))
+                .mapToLong(entry -> waitsSinceMs(entry, missing.replicas()))
                 .max()
                 .orElse(input.nowMs());
         int minIsr = Math.min(
@@ -41,8 +41,8 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
     }
 
     /** After a crash of all nodes, a dead broker leads until its session ends. That time is part of the wait for it. */
-    private long waitsSinceMs(ReportedLogs.Entry entry, Ballot.Missing missing) {
-        return missing.wentWithReporter()
+    private long waitsSinceMs(ReportedLogs.Entry entry, ReplicaList missing) {
+        return missing.filter(input.sessions()::isUnheard).equals(missing)
                 ? Math.min(
                         entry.arrivedMs(),
                         input.sessions().activeSinceMs(entry.report().log().replica()))
@@ -55,11 +55,13 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
         ReplicaList silent = partition.replicas().filter(replica -> !reporters.contains(replica));
         ReplicaList starting = silent.filter(replica -> isOnline(replica, partition) && runs(replica));
         SessionView sessions = input.sessions();
-        boolean wentWithReporter = silent.filter(sessions::isUnheard).equals(silent)
-                && !sessions.logs()
-                        .completeAtTakeover(id)
-                        .filter(reporters::contains)
-                        .isEmpty();
+        boolean wentWithReporter =
+                silent.filter(replica -> sessions.isUnheard(replica) && !sessions.hasFetchedMetadata(replica))
+                                .equals(silent)
+                        && !sessions.logs()
+                                .completeAtTakeover(id)
+                                .filter(reporters::contains)
+                                .isEmpty();
         return new Ballot.Missing(silent, !starting.isEmpty(), wentWithReporter);
     }
 
@@ -69,7 +71,7 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
 
     /** A starting broker only fetches the metadata until its logs are open. It then registers, and is fenced at first. */
     private boolean runs(int brokerId) {
-        if (input.sessions().isUnheard(brokerId) && input.sessions().fetchesMetadata(brokerId, input.nowMs())) {
+        if (input.sessions().isUnheard(brokerId) && input.sessions().hasFetchedMetadata(brokerId)) {
             return true;
         }
         BrokerRegistration broker = input.image().nodes().broker(brokerId);

@@ -37,7 +37,7 @@ final class BallotTest {
             one side is the last leader       | 00 01 down      | 2 | last=1 elr=3    | 1 by LOGS after 10 s
             two whole logs of four            | 00 00 down down | 2 | last=3 elr=3    | nobody
             the third may have written alone  | 00 00 down      | 1 | last=3 elr=3    | nobody
-            the third had no chance to        | 00 00 unheard   | 1 | last=3 elr=3    | 1 by NONE after 10 s
+            the third had no chance to        | 00 00 unheard   | 1 | last=3 elr=3    | 1 by LOGS after 10 s
             the same after a power failure    | 00? 00? unheard | 1 | last=3 elr=3    | nobody
             one log and an eligible replica   | 00 down         | 2 | last=1 elr=2    | nobody
             the last leader is whole          | 00 down         | 1 | last=1          | 1 by LOGS after 30 s

@@ -88,6 +88,17 @@ final class ElectByLogsTest {
         assertThat(leaderAfter(10_000)).isEqualTo(leader);
     }
 
+    /** It may have learned that it is alone in sync, and have committed records since. */
+    @Test
+    void anUnheardBrokerThatHasGotMetadataIsAwaited() {
+        cluster.setTopicConfig("t", "min.insync.replicas", "1");
+        changeController();
+        cluster.sessions().noteFetchOf(3);
+        crashAllAndLose3("00", "00");
+
+        assertThat(leaderAfter(1_000_000)).isEqualTo(NOBODY);
+    }
+
     @Test
     void aBrokerThatLedAloneUnderAnEarlierControllerIsAwaited() {
         cluster.setTopicConfig("t", "min.insync.replicas", "1");
