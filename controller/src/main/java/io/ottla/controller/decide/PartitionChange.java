@@ -7,6 +7,7 @@ import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
@@ -99,6 +100,10 @@ public record PartitionChange(
                 newIsr = ReplicaList.of(elected.leader());
                 newElr = startsAfresh ? ReplicaList.EMPTY : newElr.without(elected.leader());
             }
+            Invariant.check(
+                    elected.leader() == PartitionRegistration.NO_LEADER || newIsr.contains(elected.leader()),
+                    "a new leader is in sync",
+                    elected);
             if (elected.proof() == Elected.Proof.NONE
                     && partition.leaderRecoveryState() != LeaderRecoveryState.RECOVERING) {
                 record.leaderRecoveryState(LeaderRecoveryState.RECOVERING.code());

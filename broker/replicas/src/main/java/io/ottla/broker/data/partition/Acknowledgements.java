@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.FlushGate;
+import io.ottla.storage.Invariant;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
@@ -41,6 +42,11 @@ final class Acknowledgements {
             lowerPassedOffset(log);
         }
         passedOffset = FlushGate.passed(passedOffset, log.logEndOffset(), log.recoveryPoint(), flushMessages);
+        Invariant.check(
+                passedOffset <= log.logEndOffset(),
+                "only written records are acknowledged",
+                passedOffset,
+                log.logEndOffset());
         return passedOffset;
     }
 

@@ -43,10 +43,7 @@ public final class Partition {
     private final Acknowledgements acknowledgements;
     private TopicSettings settings;
     private Leadership leadership;
-    /**
-     * The followers of this broker; null while it has none. This saves memory for the many partitions with a single
-     * replica.
-     */
+    /** The followers of this broker; null while it has none, to save memory for partitions with a single replica. */
     private Replication replication;
     /** The time at which this broker last lost the leadership, or won it in an election. */
     private long leadChangedMs = NEVER;
@@ -360,6 +357,7 @@ public final class Partition {
             to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR, batch.remaining()));
             return;
         }
+        Invariant.check(request.leaderEpoch() == ledEpoch, "a leader appends only in the epoch that it has begun");
         // A marker is written at once, which moves the buffer's position.
         int start = batch.position();
         StageResult staged;
@@ -453,7 +451,9 @@ public final class Partition {
         long reached = replication == null
                 ? Math.max(before, passedOffset)
                 : replication.highWatermark(before, passedOffset, settings.minInSyncReplicas(), steadyMs);
-        return log.updateHighWatermark(reached) > before;
+        long after = log.updateHighWatermark(reached);
+        Invariant.check(after >= before, "a leader's high watermark never falls", after, before);
+        return after > before;
     }
 
     /**

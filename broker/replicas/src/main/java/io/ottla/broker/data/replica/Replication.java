@@ -3,6 +3,7 @@ package io.ottla.broker.data.replica;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +66,8 @@ public final class Replication {
         if (to.partitionEpoch() <= partitionEpoch) {
             return;
         }
+        Invariant.check(to.leaderEpoch() >= leaderEpoch, "the leader epoch never falls", to.leaderEpoch(), leaderEpoch);
+        Invariant.check(to.isr().contains(to.leader()), "a leader is in sync", to);
         boolean isNewEpoch = to.leaderEpoch() != leaderEpoch;
         if (isNewEpoch) {
             followers.clear();
@@ -133,6 +136,7 @@ public final class Replication {
      * @param logEndOffset the end of the leader's log
      */
     public void fetched(FollowerId id, long offset, long logEndOffset, long nowMs) {
+        Invariant.check(offset <= logEndOffset, "a follower is never ahead of its leader", offset, logEndOffset);
         Follower follower = find(id.brokerId());
         follower.fetched(offset, id.brokerEpoch(), logEndOffset, nowMs);
         follower.countFetch(brokers.isOnline(follower.id(), follower.directory()));
