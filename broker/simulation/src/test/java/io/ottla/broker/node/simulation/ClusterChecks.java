@@ -46,7 +46,14 @@ final class ClusterChecks {
                 .toList();
     }
 
-    /** Those logs, and the one of the {@link KeyedWriter}. */
+    /** The logs of all clients but the {@link KeyedWriter}. */
+    List<CommittedRecords> withCompacted() {
+        return committed.values().stream()
+                .filter(records -> records.history.kind() != LogHistory.Kind.SHORT)
+                .toList();
+    }
+
+    /** All logs, with the one of the {@link KeyedWriter}. */
     List<CommittedRecords> withKeyed() {
         return List.copyOf(committed.values());
     }

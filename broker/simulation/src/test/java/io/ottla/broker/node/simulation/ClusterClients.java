@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -135,6 +136,11 @@ final class ClusterClients {
      */
     void coordinate(PartitionId offsets, PartitionId states, List<PartitionId> written) {
         ledger = written;
+        String topic = written.getFirst().topic();
+        if (cluster.kindOf(topic) == LogHistory.Kind.COMPACTED) {
+            needsKeys = true;
+            writers.add(new TransactionalCommitter(cluster, "pipeline", offsets, states, topic));
+        }
         beginTransactions(states, "");
         writers.add(new OffsetCommitter(cluster, "group", offsets, ledger.getFirst()));
         Stream.concat(Stream.of(states), written.stream())
@@ -242,7 +248,12 @@ final class ClusterClients {
     private void checkReader(CommittedRecords records, TornTransactions torn) {
         Set<Long> consumed = new HashSet<>(readers.get(records.id).consumed());
         Set<Long> committed = new HashSet<>(TransactionHistory.committed(records.history.withoutLostOpenBatches()));
-        for (long offset : records.history.due()) {
+        Set<Long> judged = new TreeSet<>(records.history.due());
+        if (records.history.isCleaned()) {
+            // A consumer may miss an obsolete batch, but must not get an aborted one.
+            judged.addAll(consumed);
+        }
+        for (long offset : judged) {
             if (consumed.contains(offset) != committed.contains(offset)) {
                 if (!torn.isMixed(records.id, records.history.at(offset))) {
                     throw records.failure(

@@ -17,6 +17,9 @@ class ClusterSimulationTest {
     /** The faults of these runs may destroy all copies of a record. Those of the others leave one. */
     private static final int LOSSY_ONE_IN = 3;
 
+    /** Of the runs that lose no record, these do not compact the logs of transactions and coordinators. */
+    private static final int WHOLE_TRANSACTIONS_ONE_IN = 4;
+
     @Test
     @Seeded(250)
     @Guarantee({"same-records", "durability", "atomic-transactions"})
@@ -45,6 +48,9 @@ class ClusterSimulationTest {
                 cluster.excuses().allowLosses();
             } else {
                 cluster.excuses().spareLastCopies();
+                if (cluster.plan().comparesLogs() && random.nextInt(WHOLE_TRANSACTIONS_ONE_IN) > 0) {
+                    cluster.compactTransactions();
+                }
             }
             cluster.found();
             switch (pace) {

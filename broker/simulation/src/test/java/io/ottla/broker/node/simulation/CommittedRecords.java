@@ -63,7 +63,7 @@ final class CommittedRecords {
         this.id = id;
         this.cluster = cluster;
         this.files = new PartitionFiles(id, cluster);
-        this.history = new LogHistory(id.topic().equals(KeyedWriter.TOPIC));
+        this.history = new LogHistory(cluster.kindOf(id.topic()));
         this.accepted = new AcceptedLosses(cluster);
         this.copies = new StoredCopies(this);
     }
@@ -250,7 +250,7 @@ final class CommittedRecords {
 
     /** True for a tombstone that has left all logs together with the values of its key, which thus cannot return. */
     private boolean isSpentTombstone(RecordBatch batch, Collection<Set<OffsetAndEpoch>> logs) {
-        if (!history.isCleaned() || !KeyedWriter.isTombstone(batch)) {
+        if (history.kind() != LogHistory.Kind.SHORT || !KeyedWriter.isTombstone(batch)) {
             return false;
         }
         return history.line().all().headMap(batch.baseOffset(), true).keySet().stream()

@@ -25,7 +25,7 @@ record Healing(SimulatedCluster cluster) {
         until("all replicas are in sync", forAll(this::isInSync));
         cluster.clients().stopWriting();
         until("all logs are equal and fully read", forAll(this::isFinished));
-        cluster.clients().check(cluster.checks().all());
+        cluster.clients().check(cluster.checks().withCompacted());
         cluster.checks().withKeyed().forEach(cluster.clients()::readAgain);
         long besideWritesUntilMs = cluster.network().nowMs() + Runbook.RANGE_REPAIR_MS;
         until("all damage is repaired", Runbook.REPAIR_PATIENCE_MS, forAll(records -> {
@@ -34,11 +34,13 @@ record Healing(SimulatedCluster cluster) {
             }
             return isFinished(records) && isIntact(records);
         }));
-        cluster.clients().check(cluster.checks().all());
+        cluster.clients().check(cluster.checks().withCompacted());
         for (CommittedRecords records : cluster.checks().withKeyed()) {
             records.copies.check();
-            if (records.history.isCleaned()) {
-                replicas(records).forEach(host -> KeyedWriter.checkKeys(records, host));
+            switch (records.history.kind()) {
+                case WHOLE -> {}
+                case SHORT -> replicas(records).forEach(host -> KeyedWriter.checkKeys(records, host));
+                case COMPACTED -> replicas(records).forEach(host -> LatestRecords.check(records, host));
             }
         }
         until(

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * </pre>
  */
 final class LogHistory {
-    private final boolean isCleaned;
+    private final Kind kind;
 
     /** All but the abandoned batches. It has gaps where a damaged leader has committed offsets that it cannot read. */
     private final KnownBatches line = new KnownBatches();
@@ -35,13 +35,28 @@ final class LogHistory {
     /** Retention has deleted the batches below this offset. */
     private long expiredOffset;
 
-    /** @param isCleaned true for the topic of {@link KeyedWriter} */
-    LogHistory(boolean isCleaned) {
-        this.isCleaned = isCleaned;
+    /** Follows the line of a log of the kind {@link Kind#COMPACTED}. */
+    private LatestRecords latestRecords = new LatestRecords(due::remove);
+
+    enum Kind {
+        /** Each batch stays. */
+        WHOLE,
+        /** The topic of the {@link KeyedWriter}, which compaction or retention keeps short. */
+        SHORT,
+        /** A compacted log of transactions, or of a coordinator. A batch is due until one of its records is obsolete. */
+        COMPACTED
+    }
+
+    LogHistory(Kind kind) {
+        this.kind = kind;
+    }
+
+    Kind kind() {
+        return kind;
     }
 
     boolean isCleaned() {
-        return isCleaned;
+        return kind != Kind.WHOLE;
     }
 
     KnownBatches line() {
@@ -92,17 +107,28 @@ final class LogHistory {
         Long before = line.all().floorKey(batch.lastOffset());
         if (before != null && at(before).nextOffset() > offset) {
             // Compaction rewrites tombstones and markers.
-            return (isCleaned && !due.contains(before))
+            return (isCleaned() && !due.contains(before))
                     ? at(before).partitionLeaderEpoch() == batch.partitionLeaderEpoch()
                     : batch.bytes().equals(line.all().get(before));
         }
+        boolean isLast = offset >= line.end();
         line.all().put(offset, batch.bytes());
-        if (!isCleaned) {
+        if (kind != Kind.SHORT) {
             due.add(offset);
         } else if (batch.recordCount() > 0 && !batch.isTransactional()) {
             addKeyed(at(offset));
         }
+        if (kind == Kind.COMPACTED && isLast) {
+            latestRecords.add(at(offset));
+        } else if (kind == Kind.COMPACTED) {
+            replayLine();
+        }
         return true;
+    }
+
+    private void replayLine() {
+        latestRecords = new LatestRecords(due::remove);
+        line.all().keySet().forEach(offset -> latestRecords.add(at(offset)));
     }
 
     private void addKeyed(RecordBatch batch) {
@@ -159,6 +185,9 @@ final class LogHistory {
         due.tailSet(offset).clear();
         lost.tailSet(offset).clear();
         expiredOffset = Math.min(expiredOffset, offset);
+        if (kind == Kind.COMPACTED) {
+            replayLine();
+        }
     }
 
     /** The first due offset that is not among these; the end of the history if there is none. */

@@ -82,7 +82,9 @@ record Operator(SimulatedCluster cluster) {
         if (name.equals(KeyedWriter.TOPIC)) {
             configs.putAll(cluster.anyOf(KeyedWriter.CONFIGS));
         }
-        if (TopicNames.isInternal(name)) {
+        if (cluster.kindOf(name) == LogHistory.Kind.COMPACTED) {
+            configs.putAll(KeyedWriter.COMPACTED);
+        } else if (TopicNames.isInternal(name)) {
             // The checks expect each batch to stay.
             configs.put("cleanup.policy", "");
         }

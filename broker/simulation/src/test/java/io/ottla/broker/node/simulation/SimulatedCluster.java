@@ -1,6 +1,7 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.random.RandomGenerator;
 /** Nodes with replicas of the same partitions, and their clients, in virtual time. One seed decides everything. */
 final class SimulatedCluster implements AutoCloseable {
     private static final int FOUNDING_MAX_MS = 20_000;
+
+    private static final String LEDGER = "ledger";
 
     private final RandomGenerator random;
     private final ClusterPlan plan;
@@ -29,6 +32,8 @@ final class SimulatedCluster implements AutoCloseable {
 
     /** The other cluster, if one is the mirror of the other. Both take each step. */
     private Optional<SimulatedCluster> otherSite = Optional.empty();
+
+    private boolean compactsTransactions;
 
     SimulatedCluster(ClusterPlan plan, RandomGenerator random) {
         this.plan = plan;
@@ -61,6 +66,18 @@ final class SimulatedCluster implements AutoCloseable {
         runUntil("all nodes serve", FOUNDING_MAX_MS, () -> running().stream().allMatch(SimulatedProcess::isServing));
     }
 
+    /** Lets {@link #found} compact the coordinators' topics and that of the transactions. The run must allow no loss. */
+    void compactTransactions() {
+        compactsTransactions = true;
+    }
+
+    LogHistory.Kind kindOf(String topic) {
+        if (compactsTransactions && (topic.equals(LEDGER) || TopicNames.isInternal(topic))) {
+            return LogHistory.Kind.COMPACTED;
+        }
+        return topic.equals(KeyedWriter.TOPIC) ? LogHistory.Kind.SHORT : LogHistory.Kind.WHOLE;
+    }
+
     /** Starts the nodes, and creates the topics with their clients. */
     void found() {
         start();
@@ -72,7 +89,7 @@ final class SimulatedCluster implements AutoCloseable {
             clients.coordinate(
                     create("__consumer_offsets", 1).getFirst(),
                     create("__transaction_state", 1).getFirst(),
-                    create("ledger", 2));
+                    create(LEDGER, 2));
         }
     }
 

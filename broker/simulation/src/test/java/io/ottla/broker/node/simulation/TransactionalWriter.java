@@ -34,7 +34,7 @@ final class TransactionalWriter extends SimulatedClient {
     private static final int BATCHES_MAX = OpenBatches.IN_FLIGHT_MAX;
 
     /** The errors that end a transaction: it has taken too long, or the producer's epoch is no longer valid. */
-    private static final Set<ErrorCode> ENDED = Set.of(
+    static final Set<ErrorCode> ENDED = Set.of(
             ErrorCode.INVALID_PRODUCER_EPOCH,
             ErrorCode.PRODUCER_FENCED,
             ErrorCode.INVALID_TXN_STATE,
