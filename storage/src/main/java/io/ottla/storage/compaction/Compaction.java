@@ -173,14 +173,17 @@ public final class Compaction {
                 return Optional.of(new CleanedGroup(group, cleaned.get(), filter.removedOffset()));
             }
         }
-        // Only the list tells a lost segment from the gaps that compaction leaves.
-        Fsync.ifPresent(tools.disk(), plan.folder().resolve(SegmentFileName.LIST));
-        // Makes the caller's renames durable, before the caller stores how far the log is compacted.
-        tools.disk().forceDirectory(plan.folder());
+        // Makes the caller's swaps durable, before the caller stores how far the log is compacted.
+        forceNames();
         if (passedOver != null) {
             throw passedOver;
         }
         return Optional.empty();
+    }
+
+    private void forceNames() throws IOException {
+        tools.disk().forceDirectory(plan.folder());
+        Fsync.ifPresent(tools.disk(), plan.folder().resolve(SegmentFileName.LIST));
     }
 
     private void checkCancelled() throws Cancelled {
@@ -317,6 +320,8 @@ public final class Compaction {
                 return Optional.empty();
             }
             SegmentFacts cleaned = target.finish();
+            // From now on, a start may need these files, but none of those that the last swap has replaced.
+            forceNames();
             count.copied(SegmentGroups.sizeBytes(group), cleaned.sizeBytes());
             checkCancelled();
             done = true;

@@ -7,6 +7,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.journal.JournalReplay;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,8 +74,12 @@ public final class StoppedFolder implements AutoCloseable {
         disk.forceDirectory(path);
     }
 
-    /** Takes the damage of one log out of the ledger, and marks the log as unsure. False if no damage was noted. */
+    /**
+     * Takes the damage of one log out of the ledger, and marks the log as unsure. The next start takes the log's
+     * segments as they are. False if no damage was noted.
+     */
     public boolean forgetDamage(TopicPartition partition) throws IOException {
+        dropList(folderOf(partition));
         Optional<FolderLedger> ledger = FolderLedger.read(disk, path);
         Optional<FolderLedger.Key> key = PartitionMetadata.read(disk, folderOf(partition))
                 .map(topicId -> new FolderLedger.Key(topicId, partition.partition()));
@@ -92,6 +97,12 @@ public final class StoppedFolder implements AutoCloseable {
                         logs)
                 .write(disk, path);
         return !before.damage().isEmpty();
+    }
+
+    private void dropList(Path log) throws IOException {
+        if (disk.delete(log.resolve(SegmentFileName.LIST))) {
+            disk.forceDirectory(log);
+        }
     }
 
     /** Makes the next start rebuild all indexes of a log. It does that for each segment without a time index. */
@@ -122,6 +133,8 @@ public final class StoppedFolder implements AutoCloseable {
         for (OffsetCheckpoint checkpoint : OFFSETS_OF_ONE_LOG) {
             forget(checkpoint, partition);
         }
+        // Kafka may have changed the log after its list was written.
+        dropList(stray);
         disk.rename(stray, folderOf(partition));
         disk.forceDirectory(path);
     }

@@ -31,10 +31,9 @@
  *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start
  *   ottla-journal/      Journal         when two logs await flushes      yes     the marked logs are unsure
  *   &lt;log&gt;/journaled-*   JournaledEnd    before a segment's first entry   yes     its entries are not applied
- *   &lt;log&gt;/segment-list  OwnFiles        after the segments have changed  no      a loss may pass for compaction
- *   &lt;log&gt;/first-seg*    OwnFiles        at the first roll, with the list no      only the list names that segment
- *   &lt;log&gt;/log-start-*   OwnFiles        after the start has moved        no      the checkpoint tells the start
- *   &lt;log&gt;/gap-source-*  OwnFiles        before a leader's gap is copied  no      an unfinished copy passes for whole
+ *   &lt;log&gt;/segment-list  SegmentListFile with each change of the segments yes     a start makes one from the files
+ *   &lt;log&gt;/log-start-*   MarkFiles       after the start has moved        no      the checkpoint tells the start
+ *   &lt;log&gt;/gap-source-*  MarkFiles       before a leader's gap is copied  no      an unfinished copy passes for whole
  *   &lt;log&gt;/removed-*     LogMarks        before a swap or a copied gap    no      the cleaner's checkpoint serves
  *   &lt;log&gt;/cleaned-*     LogMarks        before a copy's first records    no      an unfinished copy begins again
  * </pre>

@@ -102,13 +102,16 @@ public final class CutRecords {
         }
     }
 
-    /** Takes a whole segment out of the log, by renaming its {@code .log} file. */
-    public void takeOut(LogSegment segment) throws IOException {
-        segment.close();
-        Path file = folder.resolve(SegmentFileName.of(segment.baseOffset(), Kind.LOG));
-        Path kept = pathOf(segment.baseOffset());
+    /**
+     * Takes a whole segment out of the log, by renaming its closed {@code .log} file.
+     *
+     * @param reason continues "the file, which"
+     */
+    public void setAside(long baseOffset, String reason) throws IOException {
+        Path file = folder.resolve(SegmentFileName.of(baseOffset, Kind.LOG));
+        Path kept = pathOf(baseOffset);
         disk.rename(file, kept);
-        LOG.warn("Renamed {}, which comes after the end of the log, to {}", file, kept);
+        LOG.warn("Renamed {}, which {}, to {}", file, reason, kept);
     }
 
     /**

@@ -70,6 +70,10 @@ final class LogFile {
     void create() throws IOException {
         Path path = path();
         pool.disk().delete(path);
+        if (kind == Kind.LOG && stage == Stage.LIVE) {
+            // A start could take the file that a truncation has left for this segment.
+            pool.disk().delete(folder.resolve(SegmentFileName.of(baseOffset, kind, Stage.DELETED)));
+        }
         pool.disk().open(path, Disk.Mode.CREATE).close();
     }
 

@@ -43,7 +43,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         this(pool, folder, facts, Stage.LIVE, createdMs, rollJitterMs);
     }
 
-    private LogSegment(FilePool pool, Path folder, SegmentFacts facts, Stage stage, long createdMs, long rollJitterMs) {
+    LogSegment(FilePool pool, Path folder, SegmentFacts facts, Stage stage, long createdMs, long rollJitterMs) {
         this.baseOffset = facts.baseOffset();
         this.createdMs = createdMs;
         this.rollJitterMs = rollJitterMs;

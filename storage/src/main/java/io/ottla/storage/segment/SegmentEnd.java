@@ -3,6 +3,7 @@ package io.ottla.storage.segment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The end of a segment's good batches, as recovery has found it. Damaged bytes may follow.
@@ -37,16 +38,38 @@ public record SegmentEnd(
         return new SegmentEnd(nextOffset, position, fileBytes - position, followed, scan.damage(), abortedAfter);
     }
 
+    /** The offset after the last batch of a {@code .cleaned} segment. Reads only its end. */
+    public static long ofCleaned(FilePool pool, Path folder, SegmentFacts facts) throws IOException {
+        LogSegment segment = new LogSegment(pool, folder, facts, SegmentFileName.Stage.CLEANED, 0, 0);
+        try {
+            return segment.readNextOffset();
+        } finally {
+            segment.close();
+        }
+    }
+
     /** The offset after the last good batch of a {@code .log} file that belongs to no open log. */
     public static long nextOffsetIn(FilePool pool, Path folder, SegmentFileName name) throws IOException {
+        return scan(pool, folder, name, BatchScan.Bounds.ofFlushed(name.baseOffset()))
+                .nextOffset();
+    }
+
+    /** Like {@link #nextOffsetIn}, but checks each batch whole. Empty if the file has any damage. */
+    public static OptionalLong ifIntact(FilePool pool, Path folder, SegmentFileName name) throws IOException {
+        BatchScan scan = scan(pool, folder, name, new BatchScan.Bounds(name.baseOffset(), 0, 0, Long.MAX_VALUE));
+        return scan.damage() == null ? OptionalLong.of(scan.nextOffset()) : OptionalLong.empty();
+    }
+
+    private static BatchScan scan(FilePool pool, Path folder, SegmentFileName name, BatchScan.Bounds bounds)
+            throws IOException {
         LogFile file = new LogFile(pool, folder, name);
         BatchScan scan = new BatchScan(pool.block());
-        scan.start(file, pool.disk().stat(file.path()).sizeBytes(), BatchScan.Bounds.ofFlushed(name.baseOffset()));
+        scan.start(file, pool.disk().stat(file.path()).sizeBytes(), bounds);
         boolean found = true;
         while (found) {
             found = scan.advance();
         }
         file.close();
-        return scan.nextOffset();
+        return scan;
     }
 }

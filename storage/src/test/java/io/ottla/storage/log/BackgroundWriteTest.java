@@ -7,12 +7,11 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.partition.PartitionLog;
-import io.ottla.storage.log.state.FirstSegmentMark;
-import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BackgroundWrite;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -175,8 +174,7 @@ class BackgroundWriteTest {
             writer.bed
                     .simulatedDisk()
                     .inject((operation, path) -> (operation == Operation.WRITE || operation == Operation.CREATE)
-                                    && !path.getFileName().toString().startsWith(OwnFiles.LIST)
-                                    && !path.getFileName().toString().startsWith(FirstSegmentMark.PREFIX)
+                                    && !path.getFileName().toString().startsWith(SegmentFileName.LIST)
                                     && left.decrementAndGet() == 0
                             ? Optional.of(new DiskFullException(path, null))
                             : Optional.empty());

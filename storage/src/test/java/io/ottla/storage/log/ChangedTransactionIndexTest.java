@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +62,8 @@ class ChangedTransactionIndexTest {
                 true,
                 bed.nowMs,
                 DroppedPages.NONE);
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, false);
+        ExpectedLog expected =
+                new ExpectedLog(LogCondition.SOUND, 0, 0, Set.of(Kept.SEGMENT_LIST, Kept.COMPACTION_MARKS));
         return LogRecovery.recover(bed.disk, request, Optional.of(expected));
     }
 

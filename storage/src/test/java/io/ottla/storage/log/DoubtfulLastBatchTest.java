@@ -11,6 +11,7 @@ import io.ottla.storage.producer.ProducerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,8 +69,7 @@ class DoubtfulLastBatchTest {
         RecoveryRequest request = RecoveryRequest.ofNew(
                         LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, bed.nowMs)
                 .afterKill();
-        ExpectedLog expected =
-                new ExpectedLog(LogCondition.SOUND, highWatermark, EPOCH, ExpectedLog.Evidence.NONE, false);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, EPOCH, Set.of());
         return LogRecovery.recover(bed.disk, request, Optional.of(expected));
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +69,8 @@ class KnownDamageTest {
                         LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, bed.nowMs)
                 .afterKill();
         var condition = new LogCondition(LogTrust.UNSURE, List.of(new OffsetRange(known, known + 1)));
-        var expected = new ExpectedLog(condition, 0, Integer.MAX_VALUE, ExpectedLog.Evidence.SEGMENT_LIST, false);
+        var expected =
+                new ExpectedLog(condition, 0, Integer.MAX_VALUE, Set.of(Kept.SEGMENT_LIST, Kept.COMPACTION_MARKS));
         return LogRecovery.recover(bed.disk, request, Optional.of(expected));
     }
 }

@@ -19,6 +19,7 @@ import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.log.read.TimestampSearch;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A test bed with one log, on a simulated or a real disk. It fills the log, reads it back and restarts it. */
@@ -130,8 +132,8 @@ public final class LogTestBed {
                 clean,
                 nowMs,
                 DroppedPages.NONE);
-        var expected =
-                new ExpectedLog(LogCondition.SOUND, 0, Integer.MAX_VALUE, ExpectedLog.Evidence.SEGMENT_LIST, false);
+        var expected = new ExpectedLog(
+                LogCondition.SOUND, 0, Integer.MAX_VALUE, Set.of(Kept.SEGMENT_LIST, Kept.COMPACTION_MARKS));
         return LogRecovery.recover(disk, request, Optional.of(expected));
     }
 

@@ -1,90 +1,73 @@
 package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.ottla.storage.checkpoint.SealedText;
-import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.cut.CutTask;
-import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** A list that is kept as a file of changes shows the same losses as a plain one, and no others. */
+/** The file of a long list grows by its changes, stays bounded, and ends in one piece. */
 @Tag("full")
 class LongSegmentListTest {
     private static final int SEGMENTS = 270;
-    private static final String CHANGES = OwnFiles.LIST + "-changes";
-
-    enum Removal {
-        RETENTION,
-        COMPACTION,
-        TRUNCATION,
-        CUT
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aRemovalLeavesNoDamageAtAnyMoment(Removal removal) throws IOException {
-        SimulatedDisk stored = longLog().simulatedDisk();
-        boolean hasCrashed = true;
-        for (int step = 1; hasCrashed; step++) {
-            LogTestBed bed = resumed(stored);
-            SimulatedDisk disk = bed.simulatedDisk();
-            disk.crashIn(disk.operations() + step);
-            // Compaction catches a crash.
-            hasCrashed =
-                    catchThrowableOfType(SimulatedCrash.class, () -> remove(removal, bed)) != null || disk.isDead();
-
-            assertThat(damageOn(disk.afterPowerLoss(), bed)).as("step %d", step).isEmpty();
-            assertThat(damageOn(without(100, disk.afterKill(), bed), bed))
-                    .as("step %d", step)
-                    .containsExactly(new OffsetRange(100, 101));
-        }
-    }
 
     @Test
     void segmentsThatFollowATruncationOrAFullDiskAreListed() throws IOException {
         LogTestBed bed = resumed(longLog().simulatedDisk());
         bed.simulatedDisk().fillUp();
-        remove(Removal.RETENTION, bed);
+        bed.log.advanceLogStartOffset(2);
+        bed.log.retention().apply(bed.nowMs);
         bed.simulatedDisk().limitSpace(Long.MAX_VALUE);
         addSegments(2, bed);
-        remove(Removal.TRUNCATION, bed);
+        bed.log.truncateTo(SEGMENTS - 1, bed.nowMs);
         addSegments(3, bed);
 
         assertThat(damageOn(without(SEGMENTS, bed.simulatedDisk().afterKill(), bed), bed))
                 .containsExactly(new OffsetRange(SEGMENTS, SEGMENTS + 1));
     }
 
-    /** Release 1.1.0 takes the first two words of each line as numbers, and as a size unless "aborted" follows. */
     @Test
-    void anOlderReleaseFindsNoSegmentsAfterAKillAndAllAfterAStop() throws IOException {
+    void theFileStaysBoundedWhileRetentionKeepsTheLogShort() throws IOException {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        for (int offset = 0; offset < 1_000; offset++) {
+            addSegments(1, bed);
+            bed.log.updateHighWatermark(offset);
+            bed.log.advanceLogStartOffset(offset);
+            bed.log.retention().apply(bed.nowMs);
+            bed.deletions.takeAll().forEach(deletion -> deletion.run(bed.disk));
+        }
+
+        assertThat(bed.disk.stat(bed.folder.resolve(SegmentFileName.LIST)).sizeBytes())
+                .isLessThan(70_000);
+        assertThat(damageOn(bed.simulatedDisk().afterPowerLoss(), bed)).isEmpty();
+    }
+
+    /** Releases 1.1.0 and 1.2.0 take the first two words of each line as numbers, and as a size unless "aborted" follows. */
+    @Test
+    void anEarlierReleaseFindsNoListAfterAKillAndAllSegmentsAfterAStop() throws IOException {
         LogTestBed bed = resumed(longLog().simulatedDisk());
-        assertThat(linesOfList(bed)).singleElement().asString().matches("-1 -?\\d+ \\d+ aborted");
+        addSegments(1, bed);
+        assertThat(asEarlierRelease(bed)).isEmpty();
 
         bed.log.closing().close();
 
-        assertThat(linesOfList(bed)).hasSize(SEGMENTS + 1).allMatch(line -> line.matches("\\d+ \\d+"));
-        assertThat(bed.names()).doesNotContain(CHANGES);
+        assertThat(asEarlierRelease(bed).orElseThrow())
+                .map(words -> String.join(" ", words))
+                .hasSize(SEGMENTS + 3)
+                .allMatch(line -> line.matches("\\d+ \\d+|-2 0 aborted"));
     }
 
-    private static List<String> linesOfList(LogTestBed bed) throws IOException {
-        return AtomicFile.read(bed.disk, bed.folder.resolve(OwnFiles.LIST))
-                .flatMap(SealedText::parse)
-                .orElseThrow()
-                .stream()
-                .map(words -> String.join(" ", words))
-                .toList();
+    private static Optional<List<List<String>>> asEarlierRelease(LogTestBed bed) throws IOException {
+        return AtomicFile.read(bed.disk, bed.folder.resolve(SegmentFileName.LIST))
+                .flatMap(SealedText::parse);
     }
 
     private static LogTestBed longLog() {
@@ -102,7 +85,6 @@ class LongSegmentListTest {
         bed.log.health().watch(() -> {});
         addSegments(1, bed);
         bed.log.updateHighWatermark(3);
-        assertThat(bed.names()).contains(CHANGES);
         return bed;
     }
 
@@ -112,26 +94,6 @@ class LongSegmentListTest {
             bed.append(bed.keyed("key", "value"));
         }
         bed.flush();
-    }
-
-    private static void remove(Removal removal, LogTestBed bed) {
-        switch (removal) {
-            case RETENTION -> {
-                bed.log.advanceLogStartOffset(2);
-                bed.log.retention().apply(bed.nowMs);
-            }
-            case COMPACTION -> {
-                DirtyRange range = bed.log.compactor().due(bed.nowMs).orElseThrow();
-                bed.run(bed.log.compactor().begin(range, bed.tools(1 << 10), bed.nowMs));
-            }
-            case TRUNCATION -> bed.log.truncateTo(SEGMENTS - 1, bed.nowMs);
-            case CUT -> {
-                CutTask task = bed.log.cuts().begin(SEGMENTS - 1, CutFile.Reason.DIVERGED, bed.nowMs);
-                task.run(bed.disk);
-                bed.log.cuts().finish(task, bed.nowMs);
-            }
-        }
-        bed.log.write();
     }
 
     private static Disk without(long baseOffset, Disk disk, LogTestBed bed) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.StoredMarks;
@@ -11,6 +12,7 @@ import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,8 +57,11 @@ class MarkRecoveryTest {
                 false,
                 bed.nowMs,
                 DroppedPages.NONE);
-        ExpectedLog expected =
-                new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, true, areKept);
+        ExpectedLog expected = new ExpectedLog(
+                LogCondition.SOUND,
+                0,
+                0,
+                areKept ? Set.of(Kept.ALL_WRITES, Kept.COMPACTION_MARKS) : Set.of(Kept.ALL_WRITES));
         StoredMarks marks = LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .files()
                 .marks();

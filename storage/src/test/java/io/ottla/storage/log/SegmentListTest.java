@@ -11,16 +11,16 @@ import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
-import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
-import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,14 +41,16 @@ class SegmentListTest {
     @EnumSource
     void aCrashInARemovalLeavesNoDamage(Removal removal) {
         boolean hasCrashed = true;
-        for (int step = 0; hasCrashed; step++) {
+        for (int step = 1; hasCrashed; step++) {
             LogTestBed bed = withFourSegments(step);
             SimulatedDisk disk = bed.simulatedDisk();
-            disk.crashIn(disk.operations() + 1 + step / 2);
+            disk.crashIn(disk.operations() + step);
             hasCrashed = crashes(removal, bed);
-            bed.disk = step % 2 == 0 ? disk.afterKill() : disk.afterPowerLoss();
+            for (int outcome = 0; outcome < 10; outcome++) {
+                bed.disk = outcome == 0 ? disk.afterKill() : disk.afterPowerLoss();
 
-            assertThat(damageOf(bed)).as("step %d", step).isEmpty();
+                assertThat(damageOf(bed)).as("step %d", step).isEmpty();
+            }
         }
     }
 
@@ -115,7 +117,7 @@ class SegmentListTest {
             LogTestBed bed = withFourSegments(1);
             SimulatedDisk disk = bed.simulatedDisk().afterKill();
             bed.disk = disk;
-            disk.delete(bed.folder.resolve(OwnFiles.LIST));
+            disk.delete(bed.folder.resolve(SegmentFileName.LIST));
             disk.delete(bed.folder.resolve(SegmentFileName.of(1, SegmentFileName.Kind.LOG)));
             disk.crashIn(disk.operations() + step);
             hasCrashed = catchThrowable(() -> damageOf(bed)) != null && disk.isDead();
@@ -131,7 +133,7 @@ class SegmentListTest {
         for (int seed = 0; seed < 5; seed++) {
             LogTestBed bed = withFourSegments(seed);
             bed.disk = bed.simulatedDisk().afterKill();
-            AtomicFile.replace(bed.disk, bed.folder.resolve(OwnFiles.LIST), ByteBuffer.allocate(0));
+            AtomicFile.replace(bed.disk, bed.folder.resolve(SegmentFileName.LIST), ByteBuffer.allocate(0));
             assertThat(damageOf(bed)).isEmpty();
 
             bed.disk = bed.simulatedDisk().afterPowerLoss();
@@ -156,7 +158,7 @@ class SegmentListTest {
     void indexFilesShowALostSegmentWithoutTheList(long lost) throws IOException {
         LogTestBed bed = withFourSegments(1);
         bed.disk = bed.simulatedDisk().afterKill();
-        bed.disk.delete(bed.folder.resolve(OwnFiles.LIST));
+        bed.disk.delete(bed.folder.resolve(SegmentFileName.LIST));
         bed.disk.delete(bed.folder.resolve(SegmentFileName.of(lost, SegmentFileName.Kind.LOG)));
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(lost, lost + 1));
@@ -192,21 +194,21 @@ class SegmentListTest {
 
     /** The ledger gets the damage only when all logs are open. */
     @ParameterizedTest
-    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void aLostFirstSegmentIsMissedAgainAfterAnInterruptedStart(Evidence evidence) throws IOException {
+    @ValueSource(booleans = {false, true})
+    void aLostFirstSegmentIsMissedAgainAfterAnInterruptedStart(boolean isFromKafka) throws IOException {
+        Set<Kept> kept = isFromKafka ? Set.of() : Set.of(Kept.SEGMENT_LIST);
         LogTestBed bed = withFourSegments(1);
         bed.disk = bed.simulatedDisk().afterKill();
-        bed.disk.delete(bed.folder.resolve(OwnFiles.LIST));
+        bed.disk.delete(bed.folder.resolve(SegmentFileName.LIST));
         lose(0, bed);
-        assertThat(damageOf(bed, evidence)).containsExactly(new OffsetRange(0, 1));
+        assertThat(damageOf(bed, Set.of(Kept.LOG_START))).containsExactly(new OffsetRange(0, 1));
 
         bed.disk = bed.simulatedDisk().afterPowerLoss();
-        assertThat(damageOf(bed, evidence)).containsExactly(new OffsetRange(0, 1));
+        assertThat(damageOf(bed, kept)).containsExactly(new OffsetRange(0, 1));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"FIRST_SEGMENT", "STORED_START_AND_FIRST_SEGMENT"})
-    void aTieredLogInADoubtfulFolderMissesItsFirstSegmentWhereverAStartEnds(Evidence evidence) throws IOException {
+    @Test
+    void aTieredLogMissesItsFirstSegmentWhereverAStartEnds() throws IOException {
         boolean hasCrashed = true;
         for (int step = 1; hasCrashed; step++) {
             LogTestBed bed =
@@ -214,10 +216,10 @@ class SegmentListTest {
             bed.disk = bed.simulatedDisk().afterKill();
             lose(0, bed);
             bed.simulatedDisk().crashIn(bed.simulatedDisk().operations() + step);
-            hasCrashed = catchThrowableOfType(SimulatedCrash.class, () -> damageOf(bed, evidence)) != null;
+            hasCrashed = catchThrowableOfType(SimulatedCrash.class, () -> damageOf(bed)) != null;
             bed.disk = bed.simulatedDisk().afterKill();
 
-            assertThat(damageOf(bed, evidence)).as("step %d", step).containsExactly(new OffsetRange(0, 1));
+            assertThat(damageOf(bed)).as("step %d", step).containsExactly(new OffsetRange(0, 1));
         }
     }
 
@@ -282,10 +284,10 @@ class SegmentListTest {
     }
 
     private static List<OffsetRange> damageOf(LogTestBed bed) {
-        return damageOf(bed, Evidence.SEGMENT_LIST);
+        return damageOf(bed, Set.of(Kept.SEGMENT_LIST));
     }
 
-    private static List<OffsetRange> damageOf(LogTestBed bed, Evidence evidence) {
+    private static List<OffsetRange> damageOf(LogTestBed bed, Set<Kept> kept) {
         LogCheckpoint checkpoint = LogCheckpoint.NONE.withRecoveryPoint(4);
         RecoveryRequest request = new RecoveryRequest(
                 LogTestBed.PARTITION,
@@ -296,7 +298,7 @@ class SegmentListTest {
                 false,
                 bed.nowMs,
                 DroppedPages.NONE);
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, evidence, false);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, kept);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .health()
                 .damage();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.DiskMeter;
 import io.ottla.storage.epoch.EpochEntry;
-import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
@@ -47,7 +46,7 @@ class StartCostTest {
         for (; replica.leaderEpoch < 5; replica.leaderEpoch++) {
             fill(1);
         }
-        assertThat(replica.bed.names()).doesNotContain(OwnFiles.LIST);
+        assertThat(replica.bed.names()).doesNotContain(SegmentFileName.LIST);
 
         assertSmall(replica.restart());
     }

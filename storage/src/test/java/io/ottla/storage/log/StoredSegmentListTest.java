@@ -2,7 +2,6 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.log.state.OwnFiles;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
@@ -23,7 +22,7 @@ class StoredSegmentListTest {
         LogTestBed bed = LogTestBed.simulated(1).open();
         bed.log.health().watch(() -> {});
         fill(bed);
-        SampleFiles.pack(bed.disk, List.of(bed.folder), OwnFiles.LIST, Path.of(arguments[0]));
+        SampleFiles.pack(bed.disk, List.of(bed.folder), SegmentFileName.LIST, Path.of(arguments[0]));
     }
 
     /** Writes a segment for each offset, and removes some at both ends. */

@@ -11,6 +11,7 @@ import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.flush.FlushTask;
 import io.ottla.storage.log.recovery.ExpectedLog;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.Leftovers;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
@@ -29,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests a log whose first records are in the bucket only. */
@@ -288,7 +290,7 @@ class TieredLogTest {
                 bed.disk,
                 RecoveryRequest.ofNew(
                         LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, bed.nowMs),
-                Optional.of(new ExpectedLog(LogCondition.SOUND, 5, 4, ExpectedLog.Evidence.STORED_START, false))));
+                Optional.of(new ExpectedLog(LogCondition.SOUND, 5, 4, Set.of(Kept.LOG_START)))));
         assertStarts(0, 2);
     }
 
@@ -332,6 +334,6 @@ class TieredLogTest {
         assertThatThrownBy(() -> bed.open(0, 0, false)).isInstanceOf(StorageFailure.class);
         bed.simulatedDisk().heal();
 
-        assertThat(Leftovers.vanishedIn(bed.disk, bed.folder)).isEmpty();
+        assertThat(Leftovers.orphansIn(bed.disk, bed.folder)).isEmpty();
     }
 }

@@ -82,7 +82,7 @@ public final class BackgroundWrites {
     public Optional<BackgroundWrite> begin() {
         log.checkUsable();
         try {
-            log.ownFiles.markStart();
+            log.markFiles.markStart();
             return Optional.of(writer.beginBackground());
         } catch (IOException refused) {
             return Optional.empty();

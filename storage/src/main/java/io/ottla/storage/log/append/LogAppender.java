@@ -261,8 +261,8 @@ public final class LogAppender implements LogGuard.Staging {
         guard.begin("appending to");
         try {
             write();
-            log.ownFiles.afterChange();
-            log.ownFiles.markStart();
+            log.segmentList.afterWrite();
+            log.markFiles.markStart();
         } catch (IOException refused) {
             throw guard.takeBack("appending to", refused);
         }

@@ -167,6 +167,7 @@ public final class LogWriter {
             log.environment.writebacks().offer(log.partition, Math.max(bytes, PageCache.CHUNK_BYTES), writeback);
         }
         log.noteWritten(endOffset);
+        log.checkOffsets(flusher.recoveryPoint());
         batches.removeFirst(count, bytes);
     }
 
@@ -193,8 +194,8 @@ public final class LogWriter {
         }
         // If the disk is too full for the snapshot or the new segment, the log keeps its old segment.
         log.snapshots.write(next.baseOffset(), producers);
-        log.ownFiles.beforeRoll();
         next.createFiles();
+        log.segmentList.afterRoll(next);
         noteRolled(next);
     }
 
@@ -241,18 +242,17 @@ public final class LogWriter {
 
     private void addBatches(StagedBatches batches, BackgroundWrite write) throws IOException {
         log.segments.active().writeLater(batches.lend(), batches.aborted(), write);
-        log.ownFiles.afterChange(write);
     }
 
     /** The indexes are always forced, since a flush may move the recovery point to the new segment meanwhile. */
     private void addRoll(DueRoll due, BackgroundWrite write) throws IOException {
         log.segments.active().finishLater(write);
         log.snapshots.writeLater(due.next().baseOffset(), due.producers(), write);
-        log.ownFiles.beforeRoll(write);
         write.add(due.next()::createFiles, () -> {
             noteRolled(due.next());
             removeFirstRoll();
         });
+        log.segmentList.afterRoll(due.next(), write);
     }
 
     /** Waits for the write in the background. Batches that were staged after its beginning stay staged. */

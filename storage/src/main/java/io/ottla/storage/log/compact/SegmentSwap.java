@@ -5,6 +5,7 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
@@ -26,7 +27,8 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>After a crash in step 1 or earlier, the restart deletes the new files. After a later crash, the restart finishes
- * the replacement. This is also true for a power failure, because file systems keep the order of renames.
+ * the replacement. This is also true for a power failure, because file systems keep the order of renames. A log with
+ * a list of segments changes the list after step 1, and its restart keeps the segments that the list then has.
  */
 public final class SegmentSwap {
     /** Replaced segments wait for their deletion only while the disk has room for this many logs of the same size. */
@@ -58,16 +60,21 @@ public final class SegmentSwap {
         List<LogSegment> old = IntStream.range(first, first + count)
                 .mapToObj(log.segments::get)
                 .toList();
+        long endOffset;
         try {
             flusher.leaveJournal(old.getLast().baseOffset());
-            log.ownFiles.beforeSwap(old, written);
+            endOffset = SegmentEnd.ofCleaned(log.environment.files(), log.folder, written);
             rename(Stage.CLEANED, Stage.SWAP);
         } catch (ShortageException shortage) {
             // These go before the .cleaned files, without which a restart would take them for complete.
             delete(Stage.SWAP);
             discard();
-            log.ownFiles.afterChange();
             return Optional.of(shortage);
+        }
+        log.segmentList.beforeSwap(written, endOffset, log.endOfSegment(first + count - 1));
+        if (log.space.isShort(nowMs)) {
+            // A full disk may have no room for the names of step 2, and the old files are then deleted at once.
+            log.segmentList.force();
         }
         finish(first, old, nowMs);
         return Optional.empty();
@@ -93,7 +100,6 @@ public final class SegmentSwap {
         log.segments.replace(first, old.size(), replacement);
         log.noteNamesChanged();
         reader.forget();
-        log.ownFiles.afterChange();
     }
 
     /** Many compactions fit into {@code file.delete.delay.ms}, and could fill the disk. Readers keep their files open. */

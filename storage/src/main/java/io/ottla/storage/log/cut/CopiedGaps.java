@@ -20,7 +20,7 @@ public final class CopiedGaps {
      * as under a broker that does not know the mark.
      */
     public Optional<GapSource> source() {
-        return log.ownFiles
+        return log.markFiles
                 .gapSource()
                 .filter(source -> log.epochs
                                 .at(Math.min(source.highWatermark(), log.logEndOffset()) - 1)
@@ -39,9 +39,9 @@ public final class CopiedGaps {
         long highWatermark = Math.max(
                 source.highWatermark(), source().map(GapSource::highWatermark).orElse(0L));
         GapSource latest = new GapSource(highWatermark, source.leaderEpoch());
-        if (!log.ownFiles.gapSource().equals(Optional.of(latest))) {
+        if (!log.markFiles.gapSource().equals(Optional.of(latest))) {
             guard.runRepeatable("marking a gap in", () -> {
-                log.ownFiles.markGapSource(latest);
+                log.markFiles.markGapSource(latest);
                 return null;
             });
         }
@@ -49,7 +49,7 @@ public final class CopiedGaps {
 
     public void forget() {
         guard.runRepeatable("unmarking the gaps in", () -> {
-            log.ownFiles.forgetGapSource();
+            log.markFiles.forgetGapSource();
             return null;
         });
     }

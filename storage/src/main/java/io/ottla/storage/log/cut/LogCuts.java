@@ -192,10 +192,6 @@ public final class LogCuts {
         guard.run("truncating", () -> {
             cutter.truncation.leaveJournal();
             cutter.truncation.dropEmptyEnd(nowMs);
-            if (!task.pieces().isEmpty()) {
-                CutTask.Piece first = task.pieces().getFirst();
-                log.ownFiles.beforeCut(first.baseOffset(), first.position());
-            }
             for (CutTask.Piece piece : task.pieces().reversed()) {
                 keep(task, piece);
             }

@@ -35,7 +35,7 @@ public final class LogTruncation implements LogGuard.Undo {
 
     /** Deletes the {@code count} oldest segments, and leaves the log's start alone. At least one must remain. */
     void deleteFirst(int count, long nowMs) throws IOException {
-        log.ownFiles.markStart();
+        log.markFiles.markStart();
         delete(log.segments.removeFirst(count), nowMs);
         log.health.keepWithin(log.localStartOffset(), log.logEndOffset());
     }
@@ -81,7 +81,7 @@ public final class LogTruncation implements LogGuard.Undo {
         }
         flusher.noteTruncated(offset);
         if (offset == log.logStartOffset()) {
-            log.ownFiles.forgetGapSource();
+            log.markFiles.forgetGapSource();
         }
         log.producers.highWatermarkAdvanced(log.highWatermark());
     }
@@ -175,12 +175,12 @@ public final class LogTruncation implements LogGuard.Undo {
         delete(log.segments.removeFrom(0).reversed(), nowMs);
         // The mark of an empty log is for the batch that comes next.
         if (log.logStartOffset() < log.logEndOffset()) {
-            log.ownFiles.forgetGapSource();
+            log.markFiles.forgetGapSource();
         }
         log.noteEmptied(logStartOffset);
         log.epochs.clear();
         log.producers.clear(logStartOffset);
-        log.ownFiles.markStart();
+        log.markFiles.markStart();
     }
 
     private void beginAt(long offset, long nowMs) throws IOException {
@@ -188,6 +188,7 @@ public final class LogTruncation implements LogGuard.Undo {
                 LogSegment.withoutFiles(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs());
         log.withRoom(first::createFiles);
         log.segments.add(first);
+        log.segmentList.force();
         forceNames();
         log.noteRestarted(offset);
         log.health.keepWithin(offset, offset);
@@ -215,7 +216,7 @@ public final class LogTruncation implements LogGuard.Undo {
             return;
         }
         log.noteChanged();
-        log.ownFiles.beforeRemoval();
+        log.segmentList.beforeDeletion();
         List<Path> files = new ArrayList<>();
         for (LogSegment segment : segments) {
             files.addAll(segment.markDeleted());

@@ -47,11 +47,7 @@ public final class LogFlusher {
     private JournaledEnd journaled;
 
     public LogFlusher(LogState log, long recoveryPoint, long openedMs) {
-        Invariant.check(
-                recoveryPoint <= log.logEndOffset(),
-                "the recovery point is never above the log's end",
-                recoveryPoint,
-                log.logEndOffset());
+        log.checkOffsets(recoveryPoint);
         this.log = log;
         this.recoveryPoint = recoveryPoint;
         this.lastFlushMs = openedMs;
@@ -127,6 +123,7 @@ public final class LogFlusher {
         decidedWhenRolled = decidedOffset;
         demandedOffset = Math.min(demandedOffset, endOffset);
         generation++;
+        log.checkOffsets(recoveryPoint);
     }
 
     /**
@@ -268,8 +265,7 @@ public final class LogFlusher {
 
     private List<Path> takeUnflushedFiles() {
         List<Path> files = new ArrayList<>(unflushedFiles);
-        if (rolled && log.health.isRepairable() && log.config().cleanup().compacts()) {
-            // The gaps of a compacted log would not show a lost segment.
+        if (log.segmentList.takeUnforced()) {
             files.add(log.folder.resolve(SegmentFileName.LIST));
         }
         if (metadataUnflushed) {

@@ -48,7 +48,7 @@ public final class LogClosing {
                 return Optional.empty();
             }
             log.segments.active().finish();
-            log.ownFiles.atClose();
+            log.segmentList.atClose();
             log.writeSnapshotAtEnd();
             if (!log.producers.isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.

@@ -34,7 +34,7 @@ public record DroppedPages(long fromOffset, boolean hasSyncFailed) {
 
     /**
      * Comes before a recovery. Takes the old errors of the unflushed files, which would fail their next fsync. The
-     * recovery writes their indexes anew, so only snapshots and the topic's id are written here.
+     * recovery writes their indexes anew, so only snapshots, the list of segments and the topic's id are written here.
      */
     void takeOldErrors(Disk disk, RecoveryRequest request) throws IOException {
         if (request.cleanShutdown() || !hasSyncFailed) {
@@ -54,7 +54,9 @@ public record DroppedPages(long fromOffset, boolean hasSyncFailed) {
                     .filter(file -> file.baseOffset() < firstOffset)
                     .isPresent();
             if (!isFlushed && disk.stat(path).kind() == Disk.Kind.FILE) {
-                boolean isWritten = name.endsWith(".snapshot") || name.equals(PartitionMetadataFile.NAME);
+                boolean isWritten = name.endsWith(".snapshot")
+                        || name.equals(SegmentFileName.LIST)
+                        || name.equals(PartitionMetadataFile.NAME);
                 Fsync.inherited(disk, path, isWritten ? 0 : Long.MAX_VALUE);
             }
         }

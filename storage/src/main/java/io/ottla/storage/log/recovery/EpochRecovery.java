@@ -27,7 +27,7 @@ final class EpochRecovery {
     private final Disk disk;
     private final Path file;
     private final LogHealth health;
-    private final FolderFacts folder;
+    private final FoundLog folder;
     private LeaderEpochCache epochs = new LeaderEpochCache();
 
     /** Entries of the file that may be from before the last truncation. The batches decide which of them are right. */
@@ -47,7 +47,7 @@ final class EpochRecovery {
 
     private record FirstBatch(long baseOffset, int epochBefore) {}
 
-    EpochRecovery(Disk disk, FolderFacts folder, LogHealth health) {
+    EpochRecovery(Disk disk, FoundLog folder, LogHealth health) {
         this.health = health;
         this.folder = folder;
         this.disk = disk;

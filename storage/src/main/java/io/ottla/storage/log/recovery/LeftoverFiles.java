@@ -29,8 +29,10 @@ import org.slf4j.Logger;
  *   <li>{@code .swap} files are deleted if a {@code .cleaned} file has the same or a lower offset. The compaction was
  *       then interrupted while it renamed {@code .cleaned} files to {@code .swap}. The old segments are still complete.
  *   <li>Other {@code .swap} files are complete. They replace the segments in their range of offsets.
- *   <li>Index files without their {@code .log} file are deleted.
+ *   <li>Index files without their {@code .log} file are deleted. Unless a deletion explains them, they tell of a loss.
  * </ul>
+ *
+ * <p>A complete list of segments has settled the last two questions already, in {@link ListedFiles}.
  */
 final class LeftoverFiles {
     private static final Logger LOG = Loggers.of(LeftoverFiles.class);
@@ -39,22 +41,17 @@ final class LeftoverFiles {
 
     private final Disk disk;
     private final Path folder;
-    private final NavigableSet<Long> orphaned = new TreeSet<>();
-    private final List<SegmentFileName> witnesses = new ArrayList<>();
+    private final boolean isListed;
+    private final List<SegmentFileName> orphans = new ArrayList<>();
 
-    /**
-     * @param vanished the base offsets of index files whose segment is gone, although no broker was deleting it
-     * @param witnesses those of these files that lie within the log. The caller deletes them once it has noted the loss
-     */
-    record Remains(
-            List<SegmentFileName> names,
-            List<CutFile> cutFiles,
-            NavigableSet<Long> vanished,
-            List<SegmentFileName> witnesses) {}
+    /** @param orphans the index files that tell of a loss. The caller deletes them once it has noted the loss */
+    record Remains(List<SegmentFileName> names, List<CutFile> cutFiles, List<SegmentFileName> orphans) {}
 
-    LeftoverFiles(Disk disk, Path folder) {
+    /** @param isListed true if the folder's segments are those of a complete list */
+    LeftoverFiles(Disk disk, Path folder, boolean isListed) {
         this.disk = disk;
         this.folder = folder;
+        this.isListed = isListed;
     }
 
     /** Cleans up a folder that has these files. Cut files stay. */
@@ -72,17 +69,16 @@ final class LeftoverFiles {
             }
         }
         List<SegmentFileName> found = parse(names);
-        boolean wasSwapping = found.stream().anyMatch(name -> name.stage() == Stage.SWAP);
         if (found.stream().anyMatch(name -> name.stage() != Stage.LIVE)) {
             clearReplacements(found);
             found = list();
         }
-        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted), wasSwapping);
+        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted));
         // These go last. After another crash, index files without them would tell of a lost segment.
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
         }
-        return new Remains(kept, List.copyOf(cutFiles), orphaned, witnesses);
+        return new Remains(kept, List.copyOf(cutFiles), orphans);
     }
 
     private void clearReplacements(List<SegmentFileName> found) throws IOException {
@@ -93,7 +89,8 @@ final class LeftoverFiles {
                 .orElse(Long.MAX_VALUE);
         List<SegmentFileName> swapped = new ArrayList<>();
         for (SegmentFileName name : found) {
-            if (name.stage() == Stage.CLEANED || (name.stage() == Stage.SWAP && name.baseOffset() >= firstCleaned)) {
+            if (name.stage() == Stage.CLEANED
+                    || (name.stage() == Stage.SWAP && (isListed || name.baseOffset() >= firstCleaned))) {
                 delete(name);
             } else if (name.stage() == Stage.SWAP) {
                 swapped.add(name);
@@ -144,35 +141,21 @@ final class LeftoverFiles {
         disk.forceDirectory(folder);
     }
 
-    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted, boolean wasSwapping)
-            throws IOException {
+    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted) throws IOException {
         NavigableSet<Long> logs = new TreeSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
 
         List<SegmentFileName> kept = new ArrayList<>();
         for (SegmentFileName name : found) {
-            if (name.kind().isIndex() && !logs.contains(name.baseOffset())) {
-
-                boolean isWithinLog = logs.lower(name.baseOffset()) != null && logs.higher(name.baseOffset()) != null;
-                // A finished compaction leaves .deleted files too, with the names of the segment that has replaced
-                // them.
-                boolean isReplacement = isWithinLog && !wasSwapping && deleted.contains(name + ".deleted");
-                boolean hasVanished = isReplacement
-                        || !deleted.contains(SegmentFileName.of(name.baseOffset(), Kind.LOG) + ".deleted");
-                if (hasVanished) {
-                    orphaned.add(name.baseOffset());
-                }
-                if (isWithinLog && hasVanished) {
-                    witnesses.add(name);
-                } else {
-                    delete(name);
-                }
-            } else {
+            if (!name.kind().isIndex() || logs.contains(name.baseOffset())) {
                 kept.add(name);
+            } else if (isListed || deleted.contains(SegmentFileName.of(name.baseOffset(), Kind.LOG, Stage.DELETED))) {
+                delete(name);
+            } else {
+                orphans.add(name);
             }
         }
-
-        orphaned.forEach(baseOffset -> warnOfMissingLog(baseOffset, logs));
+        orphans.stream().map(SegmentFileName::baseOffset).distinct().forEach(offset -> warnOfMissingLog(offset, logs));
         return kept;
     }
 

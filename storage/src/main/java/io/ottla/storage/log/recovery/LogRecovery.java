@@ -4,17 +4,19 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
-import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
-import io.ottla.storage.log.recovery.Loss.Sign;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.MarkFiles;
 import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.log.state.RecoveredFiles;
 import io.ottla.storage.log.state.RecoveredLog;
+import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchVisitor;
@@ -27,12 +29,9 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.slf4j.Logger;
 
 /**
@@ -61,7 +60,7 @@ public final class LogRecovery {
 
     private final Disk disk;
     private final RecoveryRequest request;
-    private final FolderFacts folder;
+    private final FoundLog folder;
     private final FilePool files;
     private final Segments segments = new Segments();
     private final SegmentInspection inspection;
@@ -69,7 +68,8 @@ public final class LogRecovery {
     private final ProducerRecovery producers;
     private final CutRecords cut;
     private final LogHealth health;
-    private final Set<Sign> signs = EnumSet.noneOf(Sign.class);
+    private final ListCheck listCheck;
+    private final LossSigns signs;
     private ByteBuffer block = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
     /** True if anything in the folder had to be changed. */
     private boolean repaired;
@@ -78,11 +78,13 @@ public final class LogRecovery {
     /** The end offset of the previous segment, if it is known. */
     private OptionalLong previousEnd = OptionalLong.empty();
 
-    private LogRecovery(Disk disk, FolderFacts folder) {
+    private LogRecovery(Disk disk, FoundLog folder) {
         this.disk = disk;
         this.request = folder.request();
         this.folder = folder;
-        this.health = new LogHealth(folder.expected().condition());
+        this.health = folder.health();
+        this.listCheck = folder.listCheck();
+        this.signs = new LossSigns(folder);
         this.files = FilePool.forProbes(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, folder, files);
         this.epochs = new EpochRecovery(disk, folder, health);
@@ -107,7 +109,7 @@ public final class LogRecovery {
     public static RecoveredLog recover(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
         try {
             request.droppedPages().takeOldErrors(disk, request);
-            return new LogRecovery(disk, FolderFacts.gather(disk, request, expected)).run();
+            return new LogRecovery(disk, FoundLog.gather(disk, request, expected)).run();
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
             FailedSyncMark.setAfter(refused, disk, logDir);
@@ -128,55 +130,35 @@ public final class LogRecovery {
                 readEndOffset = inspection.findEnd(segments.active());
             }
             epochs.readFile();
-            Loss.beforeScan(folder, segments, epochs.epochs().entries()).forEach(this::actOn);
+            signs.checkStart(segments, epochs.epochs().entries());
+            listCheck.addUnlisted(segments);
             recoverSegments();
             long logEndOffset = settleEnd();
             epochs.settle(segments, firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
-            Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
-            health.doubt(UnexplainedGaps.in(folder, segments, health));
-            request.droppedPages().writeAgain(disk, request, segments, logEndOffset);
-            folder.replaceLostList(disk, segments);
-            for (JournalMark mark : folder.unappliedMarks()) {
-                mark.remove(disk);
+            signs.checkEnd(logEndOffset);
+            signs.checkPast(logStartOffset(), firstOffset(), producers.snapshotOffsets());
+            if (folder.hasOtherReplicas()) {
+                listCheck.compare(segments, files);
             }
-            return result(logEndOffset);
+            request.droppedPages().writeAgain(disk, request, segments, logEndOffset);
+            Optional<SegmentList> list = listCheck.finish(folder.hasOtherReplicas());
+            deleteTracesOfLosses();
+            return result(logEndOffset, list);
         } finally {
             segments.all().forEach(LogSegment::close);
         }
     }
 
-    private void actOn(Loss.Case row) {
-        switch (row.verdictFor(folder)) {
-            case NONE -> {}
-            case UNSURE -> health.mark(health.trust().atMost(LogTrust.UNSURE));
-            case SHORT -> health.mark(LogTrust.SHORT);
-            case DAMAGED -> health.noteDamage(row.from(), row.to());
-            case MISSING -> {
-                if (health.noteDamage(row.from(), row.to())) {
-                    warnOf(row, "a segment in {} is missing or too short. They will be copied from another replica");
-                }
+    private void deleteTracesOfLosses() throws IOException {
+        for (SegmentFileName orphan : folder.files().orphans()) {
+            if (!segments.hasOneAt(orphan.baseOffset())) {
+                disk.delete(request.folder().resolve(orphan.toString()));
             }
-            case GONE -> warnOf(row, "their segments are missing from {}");
-            case JOURNAL_GONE -> {
-                health.mark(health.trust().atMost(LogTrust.UNSURE));
-                LOG.warn(
-                        "{} may lack flushed records: the journal of its data folder was damaged or missing",
-                        request.folder());
-            }
-            case END_GONE ->
-                LOG.warn(
-                        "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",
-                        request.partition(),
-                        row.from(),
-                        row.to(),
-                        logFile(segments.active()));
         }
-    }
-
-    private void warnOf(Loss.Case row, String cause) {
-        String text = "{} has lost the records from offset {} to {}: " + cause;
-        LOG.warn(text, request.partition(), row.from(), row.to() - 1, request.folder());
+        for (JournalMark mark : JournalMark.in(request.folder(), folder.names())) {
+            mark.remove(disk);
+        }
     }
 
     // Segments.
@@ -184,11 +166,13 @@ public final class LogRecovery {
     /** Opens the segments in the folder. An empty segment takes the place of lost ones at the log's start. */
     private void openSegments() throws IOException {
         List<Long> baseOffsets = folder.baseOffsets(Kind.LOG);
-        Optional<Loss.Case> lostStart = Loss.ofStart(folder, baseOffsets.isEmpty() ? 0 : baseOffsets.getFirst());
+        OptionalLong lostStart = folder.hasOtherReplicas()
+                ? listCheck.findLostStart(
+                        baseOffsets.isEmpty() ? 0 : baseOffsets.getFirst(),
+                        folder.files().orphans())
+                : OptionalLong.empty();
         if (lostStart.isPresent()) {
-            actOn(lostStart.get());
-            folder.list().storeLost(lostStart.get().from(), disk, request.folder());
-            addEmptySegment(lostStart.get().from());
+            addEmptySegment(lostStart.getAsLong());
             disk.forceDirectory(request.folder());
         }
         for (long baseOffset : baseOffsets) {
@@ -232,7 +216,7 @@ public final class LogRecovery {
         }
         SegmentEnd end = segment.recover(
                 request.flushedOffset(flushed, last),
-                folder.expected().keptAllWrites() ? Long.MAX_VALUE : request.flushedOffset(flushed, last),
+                folder.expected().has(Kept.ALL_WRITES) ? Long.MAX_VALUE : request.flushedOffset(flushed, last),
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
@@ -240,10 +224,10 @@ public final class LogRecovery {
         previousEnd = OptionalLong.of(end.nextOffset());
         if (end.bytesAfter() > 0) {
             settleEndOf(index, end, flushed);
-        } else if (!last && folder.endsBefore(segments.get(index + 1), segment, end.nextOffset(), health.damage())) {
+        } else if (!last && hasLostEnd(index, end.nextOffset())) {
             takeOutFrom(index + 1);
         } else if (last && !flushed && segment.offsetEntries() < indexEntries) {
-            signs.add(Sign.LONGER_INDEX);
+            health.markAtMost(LogTrust.UNSURE);
         }
         if (flushed) {
             segment.forceIndexes();
@@ -317,6 +301,28 @@ public final class LogRecovery {
     // The log's end.
 
     /**
+     * Tells if a power failure took the end of an unflushed segment, and left the next segment. A replica's log then
+     * ends at the gap, as after a torn batch. All replicas may have lost these records, and none could fill the gap.
+     */
+    private boolean hasLostEnd(int index, long endOffset) {
+        if (!folder.hasOtherReplicas()
+                || endOffset >= segments.get(index + 1).baseOffset()
+                || request.wasFlushed(endOffset)
+                || health.damage().stream().anyMatch(range -> range.contains(endOffset))) {
+            return false;
+        }
+        OptionalLong listedBytes = listCheck.sizeOf(segments.get(index));
+        if (listedBytes.isPresent()) {
+            return segments.get(index).sizeBytes() < listedBytes.getAsLong();
+        }
+        // The gap may also be a copy of one that the leader's compaction has made. That leader then has the rest.
+        return !request.mayBeCompacted()
+                || (folder.expected().has(Kept.SEGMENT_LIST)
+                        && !folder.expected().has(Kept.ALL_WRITES)
+                        && request.checkpoint().cleanedOffset().orElse(0) <= endOffset);
+    }
+
+    /**
      * Decides what to do with the bytes after the last good batch of a segment. If none of them were flushed, the log
      * ends there. Otherwise they are damaged records, and the log goes on with the next segment.
      */
@@ -325,13 +331,14 @@ public final class LogRecovery {
         boolean isKnown = index < segments.count() - 1
                 && folder.knownDamageEnd(end.nextOffset())
                         >= segments.get(index + 1).baseOffset();
-        boolean isEndOfLog =
-                !flushed && !isKnown && end.nextOffset() >= request.flushedEndOffset() && !folder.keptAllOf(segment);
+        boolean isWhole = folder.expected().has(Kept.ALL_WRITES)
+                && listCheck.sizeOf(segment).orElse(-1) == segment.sizeBytes();
+        boolean isEndOfLog = !flushed && !isKnown && !isWhole && end.nextOffset() >= request.flushedEndOffset();
         if (isEndOfLog) {
             takeOutFrom(index + 1);
         }
         if (isEndOfLog || index == segments.count() - 1) {
-            signs.add(Sign.CUT_BYTES);
+            health.markAtMost(LogTrust.UNSURE);
             cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
         } else {
             LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
@@ -367,6 +374,7 @@ public final class LogRecovery {
         if (segments.count() > 0) {
             long logEndOffset = readEndOffset.orElseThrow();
             if (logEndOffset >= request.logStartOffset()) {
+                signs.checkRecoveryPoint(logEndOffset, logFile(segments.active()));
                 return logEndOffset;
             }
             LOG.warn(
@@ -378,7 +386,6 @@ public final class LogRecovery {
             epochs.clear();
             producers.noteGap();
         }
-        signs.add(Sign.BEGUN_ANEW);
         addEmptySegment(request.logStartOffset());
         return request.logStartOffset();
     }
@@ -406,7 +413,8 @@ public final class LogRecovery {
         for (LogSegment segment :
                 segments.all().subList(index, segments.count()).reversed()) {
             if (segment.sizeBytes() > 0) {
-                cut.takeOut(segment);
+                segment.close();
+                cut.setAside(segment.baseOffset(), "comes after the end of the log");
             }
         }
         deleteFrom(index);
@@ -426,7 +434,7 @@ public final class LogRecovery {
             delete(segment);
         }
         if (!deleted.isEmpty()) {
-            signs.add(Sign.DELETED_SEGMENTS);
+            health.mark(LogTrust.SHORT);
             disk.forceDirectory(request.folder());
         }
     }
@@ -448,23 +456,14 @@ public final class LogRecovery {
         return Math.max(request.logStartOffset(), segments.first().baseOffset());
     }
 
-    private Loss.Scan scanned(long logEndOffset) throws IOException {
-        List<OffsetRange> gaps = new ArrayList<>();
-        for (int i = 0; folder.hasOtherReplicas() && i < segments.count() - 1; i++) {
-            long next = segments.get(i + 1).baseOffset();
-            if (folder.tellsOfMore(segments.get(i), next)) {
-                var name = new SegmentFileName(segments.get(i).baseOffset(), Kind.LOG, SegmentFileName.Stage.LIVE);
-                long end = SegmentEnd.nextOffsetIn(files, request.folder(), name);
-                if (end < next) {
-                    gaps.add(new OffsetRange(end, next));
-                }
-            }
-        }
-        return new Loss.Scan(
-                firstOffset(), logEndOffset, segments.active().baseOffset(), producers.snapshotOffsets(), gaps, signs);
+    /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
+    private long logStartOffset() {
+        return request.isTiered()
+                ? Math.clamp(MarkFiles.startIn(folder.names()), request.logStartOffset(), firstOffset())
+                : firstOffset();
     }
 
-    private RecoveredLog result(long logEndOffset) throws IOException {
+    private RecoveredLog result(long logEndOffset, Optional<SegmentList> list) throws IOException {
         health.keepWithin(firstOffset(), logEndOffset);
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
         RecoveredFiles recovered = new RecoveredFiles(
@@ -473,15 +472,14 @@ public final class LogRecovery {
                 producers.snapshotOffsets(),
                 folder.files().cutFiles(),
                 !repaired && !epochs.haveChanged() && producers.areStored(segments),
-                folder.isListed(segments),
-                folder.markedStartOffset(),
-                folder.markedFirstSegment(),
-                folder.gapSource(),
+                list,
+                list.isPresent() ? listCheck.storedBytes() : 0,
+                MarkFiles.startIn(folder.names()),
+                GapSource.in(folder.names()),
                 MarkRecovery.recover(disk, folder, logEndOffset),
                 request.nowMs());
-        LogCheckpoint checkpoint = request.checkpoint()
-                .withLogStartOffset(folder.logStartOffset(firstOffset()))
-                .withRecoveryPoint(recoveryPoint);
+        LogCheckpoint checkpoint =
+                request.checkpoint().withLogStartOffset(logStartOffset()).withRecoveryPoint(recoveryPoint);
         return new RecoveredLog(
                 request.partition(),
                 recovered,

@@ -16,14 +16,14 @@ import java.util.OptionalLong;
 final class MarkRecovery {
     private MarkRecovery() {}
 
-    static StoredMarks recover(Disk disk, FolderFacts folder, long logEndOffset) throws IOException {
+    static StoredMarks recover(Disk disk, FoundLog folder, long logEndOffset) throws IOException {
         StoredMarks found = folder.marks();
         OptionalLong cleanedOffset = folder.request().checkpoint().cleanedOffset();
-        if (folder.hasOtherReplicas() && !folder.expected().keptCompactionMarks()) {
+        if (folder.hasOtherReplicas() && !folder.expected().has(ExpectedLog.Kept.COMPACTION_MARKS)) {
             long gapsEnd =
                     cleanedOffset.orElse(folder.request().config().cleanup().compacts() ? logEndOffset : 0);
             long copiedGapsEnd =
-                    folder.gapSource().map(GapSource::highWatermark).orElse(0L);
+                    GapSource.in(folder.names()).map(GapSource::highWatermark).orElse(0L);
             if (found.cleaned().isStored()) {
                 found.cleaned().delete(disk, folder.request().folder());
             }
@@ -38,7 +38,7 @@ final class MarkRecovery {
                 : found.withRemoved(found.removed().inMemoryAt(cleanedOffset.getAsLong()));
     }
 
-    private static StoredMarks raise(Disk disk, FolderFacts folder, long removedOffset) throws IOException {
+    private static StoredMarks raise(Disk disk, FoundLog folder, long removedOffset) throws IOException {
         StoredMarks found = folder.marks();
         Path path = folder.request().folder();
         if (removedOffset <= found.removed().offset()) {

@@ -37,6 +37,11 @@ public record RecoveryRequest(
         return config.tier().isEnabled();
     }
 
+    /** True if compaction may have made gaps in the log, even under an earlier cleanup policy. */
+    boolean mayBeCompacted() {
+        return config.cleanup().compacts() || checkpoint.cleanedOffset().isPresent();
+    }
+
     long logStartOffset() {
         return checkpoint.logStartOffset();
     }

@@ -2,6 +2,7 @@ package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.Loggers;
+import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,15 +33,15 @@ final class SegmentInspection {
     private final RecoveryRequest request;
     private final FilePool files;
     private final Set<SegmentFileName> names;
-    private final Map<Long, Integer> abortedChecksums;
+    private final SegmentList list;
     private final Set<Long> defective = new TreeSet<>();
 
-    SegmentInspection(Disk disk, FolderFacts folder, FilePool files) {
+    SegmentInspection(Disk disk, FoundLog folder, FilePool files) {
         this.disk = disk;
         this.request = folder.request();
         this.files = files;
         this.names = new HashSet<>(folder.files().names());
-        this.abortedChecksums = folder.list().abortedChecksums();
+        this.list = folder.listCheck().list();
     }
 
     /** True if the segment's index files have to be rebuilt. */
@@ -93,8 +93,7 @@ final class SegmentInspection {
      */
     void checkIndexes(List<LogSegment> flushed) throws IOException {
         for (LogSegment segment : flushed) {
-            int checksum = segment.facts().abortedChecksum();
-            if (checksum != abortedChecksums.getOrDefault(segment.baseOffset(), checksum)) {
+            if (!list.fitsTransactionIndex(segment.facts())) {
                 note(
                         segment.baseOffset(),
                         path(segment.baseOffset(), Kind.TRANSACTION_INDEX) + " is missing or has changed");

@@ -4,10 +4,13 @@
  *
  * <pre>
  *   RecoveryRequest ──► LogRecovery ──► RecoveredLog
- *                         ├─ FolderFacts, LeftoverFiles        what the folder holds
+ *                         ├─ FoundLog                          the folder's files
+ *                         │    ├─ ListedFiles                  makes them those of the list of segments
+ *                         │    └─ LeftoverFiles                clears away interrupted deletions and swaps
  *                         ├─ SegmentInspection                 which indexes have to be rebuilt
  *                         ├─ EpochRecovery, ProducerRecovery   leader epochs and producers
- *                         └─ Loss                              the verdict on missing records
+ *                         ├─ ListCheck                         the listed records that are missing
+ *                         └─ LossSigns                         the losses that checkpoints and other files tell of
  * </pre>
  */
 package io.ottla.storage.log.recovery;

@@ -132,6 +132,7 @@ public final class LogRepairs {
             }
             // The ledger must not forget the damage while a power failure can bring it back.
             log.environment.disk().forceDirectory(log.folder);
+            log.segmentList.force();
 
             log.health.noteRepairedBelow(repair.endOffset());
             compactor.noteRepaired();
@@ -141,6 +142,7 @@ public final class LogRepairs {
 
     /** Gives the remaining lost records a segment, which the next repair fills. */
     private void addEmptySegmentAfter(SegmentRepair repair, long nowMs) throws IOException {
+        log.segmentList.beforePlaceholder(repair.endOffset());
         try {
             log.snapshots.replace(repair.endOffset(), repair.producers.snapshot());
             log.segments.insert(LogSegment.create(log.environment.files(), log.folder, repair.endOffset(), nowMs, 0));
@@ -148,7 +150,6 @@ public final class LogRepairs {
             // The next repair writes the same segment again, and comes here once more.
             log.noteShortage(shortage, nowMs);
         }
-        log.ownFiles.afterChange();
     }
 
     /** Deletes the files of a repair. None of its steps may be running. */

@@ -51,6 +51,11 @@ public final class LogHealth {
         change(trust, damage);
     }
 
+    /** Lowers the trust to {@code limit}, unless it is lower already. */
+    public void markAtMost(LogTrust limit) {
+        mark(trust.atMost(limit));
+    }
+
     /** The damaged ranges, ascending and apart from each other. The list is immutable. */
     public List<OffsetRange> damage() {
         return damage;

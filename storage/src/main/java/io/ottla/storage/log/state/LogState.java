@@ -40,7 +40,8 @@ public final class LogState {
     public final ProducerSnapshotFiles snapshots;
     public final LogEpochs epochs;
     public final LogHealth health;
-    public final OwnFiles ownFiles;
+    public final SegmentListFile segmentList;
+    public final MarkFiles markFiles;
     private StoredMarks marks;
     private List<CutFile> cutFiles;
     /** Null unless the cut files have changed since {@link #cutFiles} was built. A cut changes one for each segment. */
@@ -95,7 +96,8 @@ public final class LogState {
         this.producers = found.producers();
         this.health = found.health();
         health.noteProducersRebuilt();
-        this.ownFiles = new OwnFiles(this, files);
+        this.segmentList = new SegmentListFile(this, files);
+        this.markFiles = new MarkFiles(this, files);
         this.marks = files.marks();
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
@@ -103,14 +105,8 @@ public final class LogState {
         }
         this.logStartOffset = found.checkpoint().logStartOffset();
         this.logEndOffset = found.logEndOffset();
-        Invariant.check(
-                logStartOffset <= logEndOffset, "the log's start is never above its end", logStartOffset, logEndOffset);
-        Invariant.check(
-                segments.active().baseOffset() <= logEndOffset,
-                "the last segment begins at the log's end or before",
-                segments.active().baseOffset(),
-                logEndOffset);
         this.highWatermark = localStartOffset();
+        checkOffsets(found.checkpoint().recoveryPoint());
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
         this.justUsed = new CachedOffsets(logEndOffset, environment.moment());
         this.changed = !files.unchanged();
@@ -220,6 +216,21 @@ public final class LogState {
     }
 
     // Offsets.
+
+    /** Checks the order of the offsets, between two operations. The recovery point may lie below the log's start. */
+    public void checkOffsets(long recoveryPoint) {
+        long lastBaseOffset = segments.active().baseOffset();
+        long end = logEndOffset;
+        Invariant.check(
+                lastBaseOffset <= end, "the last segment begins at the log's end or before", lastBaseOffset, end);
+        Invariant.check(logStartOffset <= end, "the log's start is never above its end", logStartOffset, end);
+        Invariant.check(recoveryPoint <= end, "the recovery point is never above the log's end", recoveryPoint, end);
+        Invariant.check(
+                logStartOffset <= highWatermark && highWatermark <= end,
+                "the high watermark lies between the log's start and its end",
+                highWatermark,
+                end);
+    }
 
     public long logStartOffset() {
         return logStartOffset;
@@ -430,6 +441,7 @@ public final class LogState {
         try {
             step.run();
         } catch (DiskFullException full) {
+            segmentList.force();
             for (PendingDeletions.Deletion deletion : environment.deletions().takeEarly(one -> one.isIn(folder))) {
                 for (Path file : deletion.files()) {
                     environment.disk().delete(file);

@@ -24,7 +24,7 @@ public record OffsetMark(String prefix, long offset, boolean isStored) {
     /** Creates or renames the file, and returns the new mark. */
     public OffsetMark moveTo(long newOffset, Disk disk, Path folder) throws IOException {
         if (!isStored || newOffset != offset) {
-            OwnFiles.moveMark(disk, folder.resolve(prefix + offset), folder.resolve(prefix + newOffset));
+            MarkFiles.moveMark(disk, folder.resolve(prefix + offset), folder.resolve(prefix + newOffset));
         }
         return new OffsetMark(prefix, newOffset, true);
     }

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param snapshots the offsets of the producer snapshots, ascending
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
- * @param isListed true if the {@link SegmentList} and the {@link FirstSegmentMark} need no update
- * @param markedStartOffset the start that {@link OwnFiles} has marked; 0 without a mark
- * @param markedFirstSegment the offset in the {@link FirstSegmentMark}
+ * @param list empty if the log has no list of segments yet
+ * @param listBytes the size of the list's file
+ * @param markedStartOffset the start in the {@link MarkFiles}; 0 without a mark
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -26,9 +26,9 @@ public record RecoveredFiles(
         List<Long> snapshots,
         List<CutFile> cutFiles,
         boolean unchanged,
-        boolean isListed,
+        Optional<SegmentList> list,
+        long listBytes,
         long markedStartOffset,
-        long markedFirstSegment,
         Optional<GapSource> gapSource,
         StoredMarks marks,
         long recoveredMs) {
@@ -44,9 +44,9 @@ public record RecoveredFiles(
                 snapshots,
                 cutFiles,
                 false,
-                false,
+                list,
+                listBytes,
                 markedStartOffset,
-                markedFirstSegment,
                 gapSource,
                 marks,
                 recoveredMs);

@@ -3,201 +3,175 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.checkpoint.SealedText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.disk.ShortageException;
-import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
 /**
- * The content of {@value OwnFiles#LIST}.
+ * The segments that a replica's log must have. A listed segment without its file is lost, and a file that the list does
+ * not name is no part of the log. Offsets alone show neither, since compaction leaves gaps and merges segments.
  *
- * @param sizes by base offset
- * @param abortedChecksums those of the transaction indexes, by base offset, in lines that end with {@value #ABORTED}.
- *     A log with one segment has these lines too. The last segment's checksum holds only after a clean stop
+ * <p>The file {@code segment-list} is a series of {@link SealedText}s, whose lines change the list in their order:
+ *
+ * <pre>
+ *   -2 0 aborted       the list is complete; earlier releases take this line for a checksum, and drop it
+ *   0 1048576          the segment at offset 0 has 1048576 bytes
+ *   700 52000 980      the same for a segment that was swapped in, whose last batch ends at offset 980
+ *   700 -5183 aborted  the checksum of its transaction index
+ *   1000 0             the last segment, which still grows; its checksum holds only after a clean stop
+ *   0 699 removed      takes the segments with these base offsets off the list
+ * </pre>
  */
-public record SegmentList(NavigableMap<Long, Integer> sizes, NavigableMap<Long, Integer> abortedChecksums) {
-    static final String ABORTED = "aborted";
-    private static final String REMOVED = "removed";
+public final class SegmentList {
+    /** Where release 1.2.0 has kept the lines of a long list while it ran. */
+    public static final String FORMER_CHANGES = SegmentFileName.LIST + "-changes";
 
-    /** The listed size of a lost segment. No segment with a batch is that short. */
-    private static final int LOST_BYTES = 1;
+    static final String COMPLETE = "-2 0 aborted";
 
-    static SegmentList empty() {
-        return new SegmentList(new TreeMap<>(), new TreeMap<>());
+    private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+    private final NavigableMap<Long, Integer> abortedChecksums = new TreeMap<>();
+    private boolean isComplete;
+
+    /** @param endOffset tells two versions of a compacted segment apart if they have the same size */
+    public record Entry(int sizeBytes, long endOffset) {
+        private static final long ANY_END = -1;
+
+        /** The last segment. */
+        public static final Entry GROWING = ofSize(0);
+
+        /** A segment whose records are lost. No segment with a batch is that short. */
+        public static final Entry LOST = ofSize(1);
+
+        /** A segment that was found without a list, and may lack records at its end. */
+        public static final Entry UNVERIFIED = ofSize(-1);
+
+        public static Entry ofSize(int sizeBytes) {
+            return new Entry(sizeBytes, ANY_END);
+        }
+
+        public boolean wasSwappedIn() {
+            return endOffset != ANY_END;
+        }
+
+        /** True if the listed segment can end at {@code offset}. */
+        public boolean mayEndAt(long offset, long nextBaseOffset) {
+            return wasSwappedIn() ? offset == endOffset : offset <= nextBaseOffset;
+        }
+
+        String lineAt(long baseOffset) {
+            return baseOffset + " " + sizeBytes + (wasSwappedIn() ? " " + endOffset : "");
+        }
     }
 
-    static SegmentList of(Segments segments) {
-        return of(segments, 0, Long.MAX_VALUE);
-    }
-
-    /** The part of the list with the base offsets from the first to the last. */
-    static SegmentList of(Segments segments, long firstOffset, long lastOffset) {
-        SegmentList list = empty();
-        for (LogSegment segment :
-                segments.view().subList(segments.floor(firstOffset - 1) + 1, segments.floor(lastOffset) + 1)) {
-            SegmentFacts facts = segment.facts();
-            if (segments.count() > 1) {
-                list.sizes.put(facts.baseOffset(), segment == segments.active() ? 0 : segment.sizeBytes());
-            }
-            if (facts.abortedEntries() > 0) {
-                list.abortedChecksums.put(facts.baseOffset(), facts.abortedChecksum());
+    /** The list in the content of its file. The list is empty if the content is damaged. */
+    public static SegmentList of(SealedText.Series content, Disk disk, Path folder) throws IOException {
+        SegmentList list = new SegmentList();
+        for (String line : content.lines()) {
+            if (line.startsWith("-1 ")) {
+                list.apply(formerChanges(line.split(" ", -1), disk, folder));
+            } else {
+                list.apply(List.of(line));
             }
         }
         return list;
     }
 
-    /** The line that takes off the segments with base offsets from the first to the last. */
-    static String removal(long firstOffset, long lastOffset) {
-        return firstOffset + " " + lastOffset + " " + REMOVED;
+    /** Follows the line {@code -1 checksum length aborted}. */
+    private static List<String> formerChanges(String[] reference, Disk disk, Path folder) throws IOException {
+        ByteBuffer text = AtomicFile.read(disk, folder.resolve(FORMER_CHANGES)).orElse(ByteBuffer.allocate(0));
+        text.limit(Math.min(text.limit(), Integer.parseInt(reference[2])));
+        CRC32C found = new CRC32C();
+        found.update(text.duplicate());
+        return (int) found.getValue() == Integer.parseInt(reference[1])
+                ? StandardCharsets.UTF_8.decode(text).toString().lines().toList()
+                : List.of();
     }
 
-    static String line(long baseOffset, int sizeBytes) {
-        return baseOffset + " " + sizeBytes;
-    }
-
-    void apply(String line) {
-        apply(List.of(line.split(" ", -1)));
-    }
-
-    private void apply(List<String> words) {
-        long offset = Long.parseLong(words.get(0));
-        long value = Long.parseLong(words.get(1));
-        switch (words.getLast()) {
-            case REMOVED -> {
-                sizes.subMap(offset, true, value, true).clear();
-                abortedChecksums.subMap(offset, true, value, true).clear();
+    void apply(List<String> lines) {
+        for (String line : lines) {
+            String[] words = line.split(" ", -1);
+            long offset = Long.parseLong(words[0]);
+            long value = Long.parseLong(words[1]);
+            if (line.equals(COMPLETE)) {
+                isComplete = true;
+            } else if (line.endsWith("removed")) {
+                remove(offset, value);
+            } else if (line.endsWith("aborted")) {
+                abortedChecksums.put(offset, (int) value);
+            } else {
+                entries.put(
+                        offset, new Entry((int) value, words.length > 2 ? Long.parseLong(words[2]) : Entry.ANY_END));
             }
-            case ABORTED -> abortedChecksums.put(offset, (int) value);
-            default -> sizes.put(offset, (int) value);
         }
     }
 
-    /**
-     * Lists a lost segment, before an empty one takes its place. If the broker ends before the ledger has the
-     * damage, the next start finds that segment too short.
-     */
-    public void storeLost(long baseOffset, Disk disk, Path folder) throws IOException {
-        if (sizes.getOrDefault(baseOffset, 0) == LOST_BYTES) {
-            return;
-        }
-        sizes.put(baseOffset, LOST_BYTES);
-        store(disk, folder);
-    }
-
-    /** Leaves out the segment after each gap in doubt, so that the next start doubts it again. */
-    void leaveOutDoubted(LogHealth health) {
-        health.doubtedGaps().forEach(gap -> sizes.remove(gap.toOffset()));
-    }
-
-    /** Fills an empty list, and forces it to disk. */
-    public void storeAnew(Segments segments, NavigableSet<Long> lost, Disk disk, Path folder) throws IOException {
-        of(segments).lines().forEach(this::apply);
-        lost.subSet(segments.first().baseOffset(), segments.active().baseOffset())
-                .forEach(offset -> sizes.put(offset, LOST_BYTES));
-        store(disk, folder);
-    }
-
-    private void keepOnlyLost(List<String> names) {
-        abortedChecksums.clear();
-        sizes.values().removeIf(sizeBytes -> sizeBytes != LOST_BYTES);
-        sizes.keySet().removeIf(offset -> !names.contains(SegmentFileName.of(offset, SegmentFileName.Kind.LOG)));
-    }
-
-    private void store(Disk disk, Path folder) throws IOException {
-        try {
-            AtomicFile.replace(disk, folder.resolve(OwnFiles.LIST), SealedText.format(lines()));
-        } catch (ShortageException shortage) {
-            overwriteList(disk, folder.resolve(OwnFiles.LIST), SealedText.format(lines()));
-        }
-    }
-
-    List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        sizes.forEach((baseOffset, sizeBytes) -> lines.add(line(baseOffset, sizeBytes)));
-        abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
+    /** The lines that make an empty list equal to this one. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(isComplete ? List.of(COMPLETE) : List.of());
+        entries.forEach((baseOffset, entry) -> lines.add(entry.lineAt(baseOffset)));
+        abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " aborted"));
         return lines;
     }
 
-    public boolean isEmpty() {
-        return sizes.isEmpty() && abortedChecksums.isEmpty();
+    static String removal(long firstOffset, long lastOffset) {
+        return firstOffset + " " + lastOffset + " removed";
     }
 
-    public boolean isUpToDate(Segments segments) {
-        SegmentList due = of(segments);
-        return sizes.equals(due.sizes) && abortedChecksums.equals(due.abortedChecksums);
+    /** The lines of a segment and its transaction index. */
+    static List<String> linesOf(SegmentFacts segment, Entry entry) {
+        String line = entry.lineAt(segment.baseOffset());
+        return segment.abortedEntries() == 0
+                ? List.of(line)
+                : List.of(line, segment.baseOffset() + " " + segment.abortedChecksum() + " aborted");
     }
 
-    /**
-     * Reads the list in a folder with these files. The result is empty if the list is missing or damaged.
-     *
-     * @param isKept false if another broker, such as Kafka, may have changed the log since. The list then keeps
-     *     only the losses that an interrupted start has found
-     */
-    public static SegmentList take(Disk disk, Path folder, List<String> names, boolean isKept) throws IOException {
-        SegmentList list = SegmentList.empty();
-        List<List<String>> lines = names.contains(OwnFiles.LIST)
-                ? AtomicFile.read(disk, folder.resolve(OwnFiles.LIST))
-                        .flatMap(SealedText::parse)
-                        .orElse(List.of())
-                : List.of();
-        boolean isReference = SegmentListChanges.isReference(lines);
-        if (isReference) {
-            SegmentListChanges.read(disk, folder, lines.getFirst()).forEach(list::apply);
-        } else {
-            lines.forEach(list::apply);
-        }
-        if (!isKept) {
-            list.keepOnlyLost(names);
-        }
-        if (isReference || (!isKept && !lines.isEmpty())) {
-            list.store(disk, folder);
-        }
-        if (names.contains(SegmentListChanges.NAME)) {
-            disk.delete(folder.resolve(SegmentListChanges.NAME));
-        }
-        return list;
+    /** False for the list of an earlier release, which may leave segments out, and list them as too short. */
+    public boolean isComplete() {
+        return isComplete;
     }
 
-    /** Replaces the file in one step, without an fsync. After a shortage, there may be no file. */
-    static void write(Disk disk, Path folder, List<String> lines) throws IOException {
-        Path path = folder.resolve(OwnFiles.LIST);
-        if (lines.isEmpty()) {
-            disk.delete(path);
-            return;
-        }
-        Path next = folder.resolve(OwnFiles.LIST + ".tmp");
-        try {
-            // A kill may have left a longer one.
-            disk.delete(next);
-            try (DiskFile file = disk.open(next, Disk.Mode.CREATE)) {
-                file.write(0, SealedText.format(lines));
-            }
-            disk.rename(next, path);
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(next);
-            overwriteList(disk, path, SealedText.format(lines));
+    public void noteComplete() {
+        isComplete = true;
+    }
+
+    /** By base offset. A recovery may change the map. */
+    public NavigableMap<Long, Entry> entries() {
+        return entries;
+    }
+
+    /** Takes the segments with base offsets from the first to the last off the list. */
+    public void remove(long firstOffset, long lastOffset) {
+        if (firstOffset <= lastOffset) {
+            entries.subMap(firstOffset, true, lastOffset, true).clear();
+            abortedChecksums.subMap(firstOffset, true, lastOffset, true).clear();
         }
     }
 
-    /** Uses the room of the last list. Without the fsync, a power failure could bring that one back. */
-    private static void overwriteList(Disk disk, Path path, ByteBuffer text) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.WRITE)) {
-            int sizeBytes = text.remaining();
-            file.write(0, text);
-            file.truncate(sizeBytes);
-            file.force();
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(path);
-        }
+    /** Forgets all but the lost segments that have a file in their place, since another broker may have changed the log. */
+    public void keepOnlyLost(List<String> names) {
+        isComplete = false;
+        abortedChecksums.clear();
+        entries.values().removeIf(entry -> !entry.equals(Entry.LOST));
+        entries.keySet().removeIf(offset -> !names.contains(SegmentFileName.of(offset, SegmentFileName.Kind.LOG)));
+    }
+
+    /** False if the segment's transaction index is known to have changed. */
+    public boolean fitsTransactionIndex(SegmentFacts segment) {
+        int unlisted = isComplete ? 0 : segment.abortedChecksum();
+        return segment.abortedChecksum() == abortedChecksums.getOrDefault(segment.baseOffset(), unlisted);
+    }
+
+    public void noteTransactionIndex(SegmentFacts segment) {
+        abortedChecksums.compute(
+                segment.baseOffset(),
+                (same, before) -> segment.abortedEntries() > 0 ? segment.abortedChecksum() : null);
     }
 }

@@ -26,9 +26,6 @@ public final class Segments {
     /** Null until the totals are needed, and again after a truncation. */
     private ClosedSegments closed;
 
-    /** Null unless the log's list of segments is long. */
-    private SegmentListChanges changes;
-
     /** Counts the segments against a budget until they are {@linkplain #close closed}. */
     void countIn(StateBudget budget) {
         account = budget.open(StateKind.SEGMENTS);
@@ -82,17 +79,6 @@ public final class Segments {
     /** Like {@link #all}, without a copy. Valid until the segments change. */
     public List<LogSegment> view() {
         return Collections.unmodifiableList(list);
-    }
-
-    /** @param listener null to end the reports */
-    void reportTo(SegmentListChanges listener) {
-        changes = listener;
-    }
-
-    private void report(long firstOffset, long lastOffset) {
-        if (changes != null) {
-            changes.noteOutdated(firstOffset, lastOffset);
-        }
     }
 
     public void add(LogSegment segment) {
@@ -155,7 +141,6 @@ public final class Segments {
         Invariant.check(
                 index > 0 && index < list.size() && !hasOneAt(segment.baseOffset()), "the segment lies in a gap");
         list.add(index, segment);
-        report(segment.baseOffset(), segment.baseOffset());
         if (closed != null) {
             closed.add(segment);
         }
@@ -187,9 +172,6 @@ public final class Segments {
         if (to == list.size()) {
             // The segment before them becomes the active one.
             closed = null;
-            report(list.get(Math.max(0, from - 1)).baseOffset(), Long.MAX_VALUE);
-        } else {
-            report(removed.getFirst().baseOffset(), removed.getLast().baseOffset());
         }
         if (closed != null) {
             removed.forEach(closed::remove);

@@ -40,7 +40,7 @@ public final class LogTier {
 
     /** Marks the log's start even without tiering, since that may be turned on while the broker is down. */
     public void expectTiering() {
-        log.ownFiles.expectTiering();
+        log.markFiles.expectTiering();
     }
 
     /** The first offset on disk. Without tiering, this is the log's start. */

@@ -7,8 +7,10 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** The way in which the broker's last registered run has left a data folder, as far as a start can tell. */
 enum LastRun {
@@ -69,13 +71,24 @@ enum LastRun {
         return this == STOPPED || this == FOREIGN;
     }
 
-    Evidence evidenceFor(FoundPartition log) {
-        boolean hasStart = log.dir().cleanShutdown() && log.hasStoredStart();
-        return switch (this) {
-            case STOPPED, KILLED, CRASHED -> Evidence.SEGMENT_LIST;
-            case OFFLINE, UNKNOWN, OUTDATED ->
-                hasStart ? Evidence.STORED_START_AND_FIRST_SEGMENT : Evidence.FIRST_SEGMENT;
-            case FOREIGN -> hasStart ? Evidence.STORED_START : Evidence.NONE;
-        };
+    /**
+     * What a recovery of this log can rely on. A folder that has missed a run, or lacks its ledger, still has the lists
+     * that fit its own segments. If Kafka has used it in between, the lists cost needless repairs.
+     */
+    Set<Kept> keptOf(FoundPartition log, BrokerRegistration registered) {
+        Set<Kept> kept = EnumSet.noneOf(Kept.class);
+        if (registered != null && this != FOREIGN) {
+            kept.add(Kept.SEGMENT_LIST);
+        }
+        if (log.hasStoredStart() && (log.dir().cleanShutdown() || kept.contains(Kept.SEGMENT_LIST))) {
+            kept.add(Kept.LOG_START);
+        }
+        if ((this == STOPPED || this == KILLED || this == CRASHED) && registered.marksCompactions()) {
+            kept.add(Kept.COMPACTION_MARKS);
+        }
+        if (this == KILLED) {
+            kept.add(Kept.ALL_WRITES);
+        }
+        return kept;
     }
 }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -41,7 +42,7 @@ final class StartupTrust {
     /** The logs that have lost records at their end, or are gone. */
     private final SortedSet<TopicPartition> shortened = new TreeSet<>();
 
-    private record Folder(LastRun lastRun, Map<FolderLedger.Key, LogCondition> logs, boolean marksCompactions) {}
+    private record Folder(LastRun lastRun, Map<FolderLedger.Key, LogCondition> logs) {}
 
     StartupTrust(LogDirs dirs, Ledgers ledgers) {
         this.dirs = dirs;
@@ -95,14 +96,9 @@ final class StartupTrust {
             condition = condition.atMost(LogTrust.SHORT);
         }
         ledgers.note(key, condition);
-        ExpectedLog.Evidence evidence = folder.lastRun().evidenceFor(log);
-        return Optional.of(new ExpectedLog(
-                condition,
-                log.highWatermark(),
-                partition.leaderEpoch(),
-                evidence,
-                folder.lastRun() == LastRun.KILLED,
-                evidence == ExpectedLog.Evidence.SEGMENT_LIST && folder.marksCompactions()));
+        Set<ExpectedLog.Kept> kept =
+                folder.lastRun().keptOf(log, view.image().nodes().broker(view.nodeId()));
+        return Optional.of(new ExpectedLog(condition, log.highWatermark(), partition.leaderEpoch(), kept));
     }
 
     /**
@@ -130,8 +126,7 @@ final class StartupTrust {
                 lastRun,
                 ledger.isEmpty() || lastRun == LastRun.FOREIGN
                         ? Map.of()
-                        : ledger.get().logs(),
-                registered != null && registered.marksCompactions());
+                        : ledger.get().logs());
     }
 
     private static void report(LogDir dir, LastRun lastRun) {

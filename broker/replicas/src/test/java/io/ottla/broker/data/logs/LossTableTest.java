@@ -16,7 +16,7 @@ import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
-import io.ottla.storage.log.recovery.ExpectedLog.Evidence;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -27,10 +27,12 @@ import io.ottla.wire.batch.BatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,19 +60,18 @@ class LossTableTest {
         nothing, after a stop        | stop                                                  | 0-8 SURE                                      | 0-8 SURE
         nothing, after a kill        | flushed 0                                             | 0-8 SURE                                      | 0-8 SURE
         start: by the list           | stop, lose 0                                          | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE gone 0-1
-        start: by the mark           | delete segment-list, lose 0                           | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE
+        start: without the list      | delete segment-list, lose 0                           | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE
         start: by index files        | trust NONE, lose 0.log                                | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE
         start: by list and indexes   | lose 0, lose 2.log                                    | 0-8 SURE [0 to 3] copies 0-3 gap 0-3          | 4-8 SURE
-        start: by the checkpoint     | stop, trust STORED_START, lose 0                      | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE gone 0-1
+        start: by the checkpoint     | stop, trust LOG_START, lose 0                         | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 2-8 SURE gone 0-1
         start: by the epochs         | stop, trust NONE, lose 0                              | 2-8 SURE gone 0-1                             | 2-8 SURE gone 0-1
         start: by epochs and indexes | stop, trust NONE, lose 0, lose 2.log                  | 2-8 SURE [2 to 3] copies 2-3 gone 0-1 gap 2-3 | 4-8 SURE gone 0-3
         start: maybe by retention    | trust NONE, lose 0                                    | 2-8 SURE                                      | 2-8 SURE
         start: deleted records       | stop, start 2, lose 0.log                             | 2-8 SURE                                      | 2-8 SURE
         start: within a lost segment | stop, start 1, lose 0                                 | 1-8 SURE [1 to 1] copies 1-1 gap 1-1          | 2-8 SURE gone 1-1
-        tiered: in the bucket        | tier, stop, trust STORED_START, lose 0                | 0-8 SURE                                      | 0-8 SURE
+        tiered: in the bucket        | tier, stop, trust LOG_START, lose 0                   | 0-8 SURE                                      | 0-8 SURE
         tiered: by the list          | tier, stop, lose 0                                    | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 0-8 SURE
-        tiered: by the mark          | tier, empty segment-list, lose 0                      | 0-8 SURE [0 to 1] copies 0-1 gap 0-1          | 0-8 SURE
-        tiered: mark left by 1.0.0   | tier, delete segment-list, lose 0, lose 2, lose 4     | 0-8 SURE                                      | 0-8 SURE
+        tiered: without the list     | tier, delete segment-list, lose 0, lose 2, lose 4     | 0-8 SURE                                      | 0-8 SURE
         tiered: marked start         | tier, trust NONE, lose 0, mark 1                      | 1-8 SURE                                      | 1-8 SURE
         tiered: mark above the disk  | tier, trust NONE, lose 0, mark 3                      | 2-8 SURE                                      | 2-8 SURE
         tiered: first snapshot       | tier, stop, trust NONE, lose 0, lose 2.snapshot       | 0-8 SURE [2 to 2]                             | 0-8 SURE
@@ -101,7 +102,7 @@ class LossTableTest {
         private final SimulatedDisk disk;
         private LogCheckpoint checkpoint = LogCheckpoint.NONE.withRecoveryPoint(8);
         private long highWatermark = 8;
-        private Evidence evidence = Evidence.SEGMENT_LIST;
+        private Set<Kept> kept = EnumSet.of(Kept.SEGMENT_LIST, Kept.LOG_START);
         private boolean isStopped;
 
         Folder(String steps) throws IOException {
@@ -147,7 +148,7 @@ class LossTableTest {
 
         private void take(String step, String value) throws IOException {
             switch (step) {
-                case "trust" -> evidence = Evidence.valueOf(value);
+                case "trust" -> kept = value.equals("NONE") ? Set.of() : Set.of(Kept.valueOf(value));
                 case "forget" -> isStopped = false;
                 case "start" -> checkpoint = checkpoint.withLogStartOffset(Long.parseLong(value));
                 case "committed" -> highWatermark = Long.parseLong(value);
@@ -192,7 +193,7 @@ class LossTableTest {
                     isStopped,
                     0,
                     DroppedPages.NONE);
-            ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, 0, evidence, false);
+            ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, 0, kept);
             try (LogLines lines = new LogLines("io.ottla.storage.log")) {
                 RecoveredLog log =
                         LogRecovery.recover(disk, request, hasOtherReplicas ? Optional.of(expected) : Optional.empty());

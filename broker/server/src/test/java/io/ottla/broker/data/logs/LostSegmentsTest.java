@@ -95,13 +95,14 @@ class LostSegmentsTest {
         assertDamageAt(0);
     }
 
-    @Test
-    void anIdleLogOfAnEarlierReleaseGetsItsFirstSegmentMarked() throws IOException {
-        Path mark = replica.log().folder().resolve("first-segment-0");
-        replica.stop().disk.delete(mark);
-        replica.start().register();
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void aLossOutlivesTheLedger(long offset) throws IOException {
+        replica.stop().deleteSegment(offset).start().register();
+        replica.stop().disk.delete(replica.ledger());
+        replica.start();
 
-        assertThat(replica.disk.exists(mark)).isTrue();
+        assertDamageAt(offset);
     }
 
     @Test
@@ -143,7 +144,7 @@ class LostSegmentsTest {
         replica.broker.advance(1_000);
 
         assertThat(replica.log().folder().getParent()).isEqualTo(target);
-        assertThat(replica.disk.list(replica.log().folder())).contains("segment-list", "first-segment-0");
+        assertThat(replica.disk.list(replica.log().folder())).contains("segment-list");
         assertThat(replica.trust()).isEqualTo(LogTrust.UNSURE);
         assertThat(replica.kill().start().log().health().condition())
                 .isEqualTo(new LogCondition(LogTrust.UNSURE, List.of()));

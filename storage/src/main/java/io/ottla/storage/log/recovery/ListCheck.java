@@ -1,0 +1,229 @@
+package io.ottla.storage.log.recovery;
+
+import io.ottla.storage.checkpoint.SealedText;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.Loggers;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.recovery.ExpectedLog.Kept;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.OffsetMark;
+import io.ottla.storage.log.state.SegmentList;
+import io.ottla.storage.log.state.SegmentList.Entry;
+import io.ottla.storage.log.state.SegmentListFile;
+import io.ottla.storage.log.state.Segments;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentEnd;
+import io.ottla.storage.segment.SegmentFileName;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+
+/**
+ * Finds the records that a replica's log has lost, by comparing its segments with its {@link SegmentList}. A lost segment
+ * stays on the list until a repair replaces it, so each start finds the loss again.
+ *
+ * <p>The fallback for a log without a complete list, as from Kafka or an earlier release, is to make one from the
+ * folder. That list begins at the log's stored start, and has the segments of which only index files are left. A gap
+ * between segments is {@linkplain LogHealth#doubtedGaps in doubt}, unless compaction may have made it.
+ */
+final class ListCheck {
+    private static final Logger LOG = Loggers.of(LogRecovery.class);
+
+    /** The name of an empty file by which releases up to 1.2.0 have told the start of a log without a list. */
+    private static final String FORMER_MARK = "first-segment-";
+
+    private final Disk disk;
+    private final RecoveryRequest request;
+    private final ExpectedLog expected;
+    private final LogHealth health;
+    private final List<String> names;
+    private final SegmentList list;
+    private final NavigableMap<Long, Entry> listed;
+
+    /** The lines that the file stands for; none if it has to be written anew. */
+    private List<String> storedLines;
+
+    private long storedBytes;
+
+    /** Reads the list in a folder with these files. */
+    ListCheck(Disk disk, RecoveryRequest request, ExpectedLog expected, LogHealth health, List<String> names)
+            throws IOException {
+        this.disk = disk;
+        this.request = request;
+        this.expected = expected;
+        this.health = health;
+        this.names = names;
+        Optional<ByteBuffer> content = names.contains(SegmentFileName.LIST)
+                ? AtomicFile.read(disk, request.folder().resolve(SegmentFileName.LIST))
+                : Optional.empty();
+        this.storedBytes = content.map(ByteBuffer::remaining).orElse(0);
+        SealedText.Series series = SealedText.parseSeries(content.orElse(ByteBuffer.allocate(0)));
+        this.list = SegmentList.of(series, disk, request.folder());
+        this.listed = list.entries();
+        this.storedLines = series.isTorn() ? List.of() : list.lines();
+        if (!expected.has(Kept.SEGMENT_LIST)) {
+            list.keepOnlyLost(names);
+        }
+    }
+
+    SegmentList list() {
+        return list;
+    }
+
+    /**
+     * Returns the offset from which the log has lost its first segments. The log must keep that start: if it led with a
+     * later one, its followers would delete the records too. The caller creates an empty segment there.
+     *
+     * @param orphans the index files without a segment
+     */
+    OptionalLong findLostStart(long firstBaseOffset, List<SegmentFileName> orphans) throws IOException {
+        boolean isKnown = expected.has(Kept.SEGMENT_LIST) && !listed.isEmpty();
+        orphans.forEach(orphan -> listed.putIfAbsent(orphan.baseOffset(), Entry.LOST));
+        long listedOffset = listed.isEmpty() ? firstBaseOffset : listed.firstKey();
+        // The stored start of a tiered log tells nothing of its first local segment.
+        if (!isKnown && expected.has(Kept.LOG_START) && !request.isTiered()) {
+            listedOffset = Math.min(listedOffset, formerlyMarkedOffset());
+        }
+        long startOffset = Math.max(request.logStartOffset(), listedOffset);
+        if (startOffset >= firstBaseOffset) {
+            return OptionalLong.empty();
+        }
+        list.remove(0, startOffset);
+        listed.put(startOffset, Entry.LOST);
+        store();
+        noteMissing(startOffset, firstBaseOffset);
+        return OptionalLong.of(startOffset);
+    }
+
+    private long formerlyMarkedOffset() {
+        List<OffsetMark> marks = OffsetMark.in(names, FORMER_MARK);
+        return marks.isEmpty() ? 0 : marks.getLast().offset();
+    }
+
+    /** Adds the segments that an incomplete list lacks. */
+    void addUnlisted(Segments segments) {
+        for (int i = 0; !list.isComplete() && i < segments.count() - 1; i++) {
+            LogSegment segment = segments.get(i);
+            Entry entry = listed.getOrDefault(segment.baseOffset(), Entry.UNVERIFIED);
+            if (entry.sizeBytes() <= segment.sizeBytes()) {
+                boolean isKnown = !entry.equals(Entry.UNVERIFIED)
+                        && listed.containsKey(segments.get(i + 1).baseOffset());
+                listed.put(segment.baseOffset(), isKnown ? Entry.ofSize(segment.sizeBytes()) : Entry.UNVERIFIED);
+            }
+        }
+    }
+
+    /** The listed size of a closed segment; empty if it is not known. */
+    OptionalLong sizeOf(LogSegment segment) {
+        Entry entry = listed.getOrDefault(segment.baseOffset(), Entry.UNVERIFIED);
+        return entry.equals(Entry.UNVERIFIED) ? OptionalLong.empty() : OptionalLong.of(entry.sizeBytes());
+    }
+
+    /** Notes the losses of a log whose end is settled, and lets the list name its segments. */
+    void compare(Segments segments, FilePool files) throws IOException {
+        List<OffsetRange> doubted = new ArrayList<>();
+        list.remove(0, segments.first().baseOffset() - 1);
+        for (int i = 0; i < segments.count() - 1; i++) {
+            LogSegment segment = segments.get(i);
+            long next = segments.get(i + 1).baseOffset();
+            Entry entry = listed.get(segment.baseOffset());
+            SegmentFileName name = ListedFiles.logAt(segment.baseOffset());
+            if (isOtherVersion(segment, entry, next, files)) {
+                noteMissing(segment.baseOffset(), next);
+            } else if (segment.sizeBytes() < entry.sizeBytes()
+                    || !listed.subMap(segment.baseOffset() + 1, next).isEmpty()) {
+                noteMissing(SegmentEnd.nextOffsetIn(files, request.folder(), name), next);
+            } else if (entry.equals(Entry.UNVERIFIED)) {
+                // Each read of a damaged end finds that damage.
+                long end = request.mayBeCompacted() ? next : endOf(segment).orElse(next);
+                if (end < next && health.damage().stream().noneMatch(range -> range.contains(next - 1))) {
+                    doubted.add(new OffsetRange(end, next));
+                } else {
+                    listed.put(segment.baseOffset(), Entry.ofSize(segment.sizeBytes()));
+                }
+            }
+            list.noteTransactionIndex(segment.facts());
+        }
+        health.doubt(doubted);
+        listed.putIfAbsent(segments.active().baseOffset(), Entry.GROWING);
+        // The later entries stay until the log is open, since the ledger lacks this verdict until then.
+        if (listed.lastKey() > segments.active().baseOffset()) {
+            health.mark(LogTrust.SHORT);
+        }
+    }
+
+    /**
+     * True for a sound file that has the name of the listed segment, but is from before or after a compaction or a
+     * truncation. None of its records can be trusted: a value may lack the tombstone that has deleted it.
+     */
+    private boolean isOtherVersion(LogSegment segment, Entry entry, long next, FilePool files) throws IOException {
+        boolean hasSize = segment.sizeBytes() == entry.sizeBytes();
+        boolean mayDiffer = request.mayBeCompacted()
+                ? !hasSize || endOf(segment).stream().noneMatch(end -> entry.mayEndAt(end, next))
+                : segment.sizeBytes() > entry.sizeBytes();
+        return mayDiffer
+                && list.isComplete()
+                && !entry.equals(Entry.UNVERIFIED)
+                && SegmentEnd.ifIntact(files, request.folder(), ListedFiles.logAt(segment.baseOffset())).stream()
+                        .anyMatch(end -> !hasSize || !entry.mayEndAt(end, next));
+    }
+
+    private static OptionalLong endOf(LogSegment segment) throws IOException {
+        try {
+            return OptionalLong.of(segment.readNextOffset());
+        } catch (CorruptLogException damaged) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private void noteMissing(long fromOffset, long toOffset) {
+        if (health.noteDamage(fromOffset, toOffset)) {
+            LOG.warn(
+                    "{} has lost the records from offset {} to {}: a segment in {} is missing, too short or from"
+                            + " another time. They will be copied from another replica",
+                    request.partition(),
+                    fromOffset,
+                    toOffset - 1,
+                    request.folder());
+        }
+    }
+
+    /** Stores the list for the open log, and deletes the files of earlier releases. Empty if the log has no list yet. */
+    Optional<SegmentList> finish(boolean hasOtherReplicas) throws IOException {
+        boolean isKept = hasOtherReplicas && (list.isComplete() || listed.size() > 1 || listed.firstKey() > 0);
+        if (isKept) {
+            list.noteComplete();
+            store();
+        }
+        for (String name : names) {
+            boolean isFormer = name.startsWith(FORMER_MARK) || name.equals(SegmentList.FORMER_CHANGES);
+            if (isFormer || (!isKept && name.equals(SegmentFileName.LIST))) {
+                disk.delete(request.folder().resolve(name));
+                disk.forceDirectory(request.folder());
+            }
+        }
+        return isKept ? Optional.of(list) : Optional.empty();
+    }
+
+    /** The size of the list's file. */
+    long storedBytes() {
+        return storedBytes;
+    }
+
+    private void store() throws IOException {
+        if (!list.lines().equals(storedLines)) {
+            storedBytes = SegmentListFile.replace(disk, request.folder(), list, true);
+            storedLines = list.lines();
+            disk.forceDirectory(request.folder());
+        }
+    }
+}

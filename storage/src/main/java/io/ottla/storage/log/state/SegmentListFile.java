@@ -1,0 +1,270 @@
+package io.ottla.storage.log.state;
+
+import io.ottla.storage.Invariant;
+import io.ottla.storage.checkpoint.SealedText;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.state.SegmentList.Entry;
+import io.ottla.storage.segment.BackgroundWrite;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.storage.segment.SegmentFileName;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps the {@link SegmentList} of an open log that has other replicas. Belongs to the log's thread.
+ *
+ * <p>Each change is appended to the file, so a power failure leaves an earlier list. A start can go back to that list,
+ * because the file is forced before anything relies on a change:
+ *
+ * <pre>
+ *   change       appended                          forced
+ *   roll         before the new segment's records  by the next flush, before the recovery point moves
+ *   retention    before the files are renamed      before the .deleted files are deleted
+ *   swap         before the old files are renamed  the same, and before a compaction or a repair ends
+ *   truncation   before the files are renamed      at once
+ * </pre>
+ *
+ * <p>The file is written anew when most of its lines are obsolete, and at a clean stop, so that earlier releases can
+ * read it. If a shortage prevents that too, the file is deleted, since a wrong list is worse than none.
+ */
+public final class SegmentListFile {
+    private static final int SLACK_BYTES = 64 * 1024;
+    private static final int BYTES_PER_SEGMENT_MAX = 256;
+
+    private final LogState log;
+
+    /** Null while the log needs none. */
+    private SegmentList list;
+
+    /** 0 if the next write must be the whole list. */
+    private long sizeBytes;
+
+    private boolean isUnforced;
+
+    /** The roll on another thread that has the list; null if there is none. */
+    private BackgroundWrite roll;
+
+    SegmentListFile(LogState log, RecoveredFiles found) {
+        this.log = log;
+        this.list = found.list().orElse(null);
+        this.sizeBytes = found.listBytes();
+        this.isUnforced = list != null && !found.unchanged();
+    }
+
+    /** Lists a new segment, whose files exist. Call this before the segment is added to the log. */
+    public void afterRoll(LogSegment next) throws IOException {
+        if (isKept()) {
+            append(linesOfRoll(next));
+        }
+    }
+
+    /** Leaves {@link #afterRoll(LogSegment)} to another thread. */
+    public void afterRoll(LogSegment next, BackgroundWrite write) {
+        if (isKept()) {
+            List<String> lines = linesOfRoll(next);
+            roll = write;
+            write.add(() -> change(lines, false), () -> isUnforced = true);
+        }
+    }
+
+    private List<String> linesOfRoll(LogSegment next) {
+        List<String> lines = linesOfEnd(Entry.ofSize(log.segments.active().sizeBytes()));
+        lines.add(Entry.GROWING.lineAt(next.baseOffset()));
+        return lines;
+    }
+
+    /** The lines that let the list end with the active segment. */
+    private List<String> linesOfEnd(Entry entry) {
+        SegmentFacts active = log.segments.active().facts();
+        List<String> lines = new ArrayList<>(List.of(SegmentList.removal(active.baseOffset(), Long.MAX_VALUE)));
+        lines.addAll(SegmentList.linesOf(active, entry));
+        return lines;
+    }
+
+    /** Takes off the segments that the log has removed at its start or its end. Call this before their files change. */
+    public void beforeDeletion() throws IOException {
+        if (!isKept()) {
+            return;
+        }
+        if (log.segments.count() == 0) {
+            list = null;
+            sizeBytes = 0;
+            log.environment.disk().delete(path());
+        } else if (isTooLong()) {
+            change(linesOfEnd(Entry.GROWING), true);
+        } else {
+            append(List.of(SegmentList.removal(0, log.segments.first().baseOffset() - 1)));
+        }
+    }
+
+    private boolean isTooLong() {
+        return list.entries().lastKey() > log.segments.active().baseOffset();
+    }
+
+    /**
+     * Lists a segment in the place of all others from its base offset up to {@code nextBaseOffset}.
+     *
+     * @param endOffset the offset after its last batch
+     */
+    public void beforeSwap(SegmentFacts written, long endOffset, long nextBaseOffset) throws IOException {
+        if (isKept()) {
+            List<String> lines =
+                    new ArrayList<>(List.of(SegmentList.removal(written.baseOffset(), nextBaseOffset - 1)));
+            lines.addAll(SegmentList.linesOf(written, new Entry(written.sizeBytes(), endOffset)));
+            append(lines);
+        }
+    }
+
+    /** Lists an empty segment that stands for lost records. Call this before its files are created. */
+    public void beforePlaceholder(long baseOffset) throws IOException {
+        if (isKept()) {
+            append(List.of(Entry.LOST.lineAt(baseOffset)));
+        }
+    }
+
+    /** Writes a list that is overdue, as after a move or a shortage. Usually costs a few comparisons. */
+    public void afterWrite() throws IOException {
+        boolean isNeeded =
+                list != null || log.segments.count() > 1 || log.segments.first().baseOffset() > 0;
+        if (!isNeeded || !isKept()) {
+            return;
+        }
+        if (sizeBytes == 0 || isTooLong()) {
+            append(linesOfEnd(Entry.GROWING));
+            log.noteNamesChanged();
+        }
+        Invariant.check(
+                list.entries().size() >= log.segments.count(),
+                "the list has all segments of the log",
+                list.entries().size(),
+                log.segments.count());
+    }
+
+    /** Leaves the list in one piece, with the checksum of the last segment's transaction index. */
+    public void atClose() throws IOException {
+        if (!isKept()) {
+            return;
+        }
+        for (LogSegment segment : log.segments.view()) {
+            Entry entry = list.entries().get(segment.baseOffset());
+            Invariant.check(entry != null, "each segment is listed", segment.facts());
+            if (entry.equals(Entry.UNVERIFIED) && !log.health.mayLackRecords()) {
+                list.entries().put(segment.baseOffset(), Entry.ofSize(segment.sizeBytes()));
+            }
+        }
+        sizeBytes = 0;
+        append(linesOfEnd(Entry.GROWING));
+    }
+
+    /** Returns true if the next flush must force the file. */
+    public boolean takeUnforced() {
+        boolean wasUnforced = isUnforced;
+        isUnforced = false;
+        return wasUnforced;
+    }
+
+    /** Forces the file on this thread. A log that has begun anew thus gets its list. */
+    public void force() throws IOException {
+        if (log.segments.count() > 0 && isKept()) {
+            change(List.of(), true);
+        }
+    }
+
+    /** True if the log keeps a list. Takes the list back from another thread, or begins it with the present segments. */
+    private boolean isKept() {
+        if (roll != null) {
+            roll.join();
+            roll = null;
+        }
+        if (list == null && log.health.isRepairable()) {
+            list = new SegmentList();
+            list.noteComplete();
+            for (LogSegment segment : log.segments.view()) {
+                Entry entry = segment == log.segments.active() ? Entry.GROWING : Entry.ofSize(segment.sizeBytes());
+                list.apply(SegmentList.linesOf(segment.facts(), entry));
+            }
+        }
+        return list != null;
+    }
+
+    private void append(List<String> lines) throws IOException {
+        change(lines, false);
+        isUnforced = true;
+    }
+
+    // The rest may run on another thread.
+
+    private Path path() {
+        return log.folder.resolve(SegmentFileName.LIST);
+    }
+
+    private void change(List<String> lines, boolean forces) throws IOException {
+        Disk disk = log.environment.disk();
+        list.apply(lines);
+        long sizeBytesMax =
+                SLACK_BYTES + (long) BYTES_PER_SEGMENT_MAX * list.entries().size();
+        if (sizeBytes > 0 && sizeBytes <= sizeBytesMax) {
+            try (DiskFile file = disk.open(path(), Disk.Mode.WRITE)) {
+                sizeBytes = write(file, sizeBytes, lines, forces);
+                return;
+            } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+                // The whole list is usually shorter than the file.
+            }
+        }
+        sizeBytes = replace(disk, log.folder, list, forces);
+    }
+
+    /**
+     * Replaces the file in one step, or else uses the room of the old file. The caller forces the folder.
+     *
+     * @return the file's size; 0 if a shortage has left no file
+     */
+    public static long replace(Disk disk, Path folder, SegmentList list, boolean forces) throws IOException {
+        Path path = folder.resolve(SegmentFileName.LIST);
+        Path next = folder.resolve(SegmentFileName.LIST + ".tmp");
+        try {
+            long sizeBytes = overwrite(disk, next, Disk.Mode.CREATE, list, forces);
+            disk.rename(next, path);
+            return sizeBytes;
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            disk.delete(next);
+        }
+        try {
+            return overwrite(disk, path, Disk.Mode.WRITE, list, true);
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            disk.delete(path);
+            return 0;
+        }
+    }
+
+    private static long overwrite(Disk disk, Path path, Disk.Mode mode, SegmentList list, boolean forces)
+            throws IOException {
+        try (DiskFile file = disk.open(path, mode)) {
+            long sizeBytes = write(file, 0, list.lines(), false);
+            file.truncate(sizeBytes);
+            return write(file, sizeBytes, List.of(), forces);
+        }
+    }
+
+    /** Returns the position after the lines. */
+    private static long write(DiskFile file, long position, List<String> lines, boolean forces) throws IOException {
+        long end = position;
+        if (!lines.isEmpty()) {
+            ByteBuffer text = SealedText.format(lines);
+            end += text.remaining();
+            file.write(position, text);
+        }
+        if (forces) {
+            Fsync.once(file);
+        }
+        return end;
+    }
+}
