@@ -60,6 +60,7 @@ final class Accidents {
         POWER_FAILURE(1),
         ONE_DAMAGED(3),
         COMPACTED_DAMAGED(3),
+        FILES_MIXED(3),
         ALL_DOWN_AND_DAMAGED(4),
         ONE_NEVER_RETURNS(1),
         POWER_FAILURE_WITHOUT_ONE(2),
@@ -131,6 +132,7 @@ final class Accidents {
             case POWER_FAILURE -> failPower();
             case ONE_DAMAGED -> damageOne(disks::strike);
             case COMPACTED_DAMAGED -> damageCompacted();
+            case FILES_MIXED -> mixFiles();
             case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
             case ONE_NEVER_RETURNS -> loseOne();
             case POWER_FAILURE_WITHOUT_ONE -> new AbsentNode(cluster, victim).afterItsDeparture();
@@ -309,15 +311,27 @@ final class Accidents {
 
     /** Damages the oldest value of a log that has gaps already. */
     private int damageCompacted() {
-        if (!cluster.plan().has(ClusterPlan.Trait.SHORT_TOPIC)) {
+        CommittedRecords records = compactForAWhile();
+        return damageOne(
+                host -> disks.damageBatch(host, records, records.history.due().first()));
+    }
+
+    /** Mixes a node's files from before and after a compaction. */
+    private int mixFiles() {
+        compactForAWhile();
+        disks.backUp(victim);
+        compactForAWhile();
+        return damageOne(random.nextBoolean() ? disks::addOldFiles : host -> disks.restore(host, true));
+    }
+
+    private CommittedRecords compactForAWhile() {
+        if (cluster.metadata().partitions().stream().noneMatch(id -> id.topic().equals(KeyedWriter.TOPIC))) {
             cluster.createKeyed();
         }
         ScriptedPartition partition = new ScriptedPartition(cluster);
         KeyedWriter.COMPACTED.forEach(partition::configure);
         cluster.run(random.nextInt(2_000, 6_000));
-        CommittedRecords records = cluster.checks().of(partition.id()).orElseThrow();
-        return damageOne(
-                host -> disks.damageBatch(host, records, records.history.due().first()));
+        return cluster.checks().of(partition.id()).orElseThrow();
     }
 
     private int damageWhileAllAreDown() {

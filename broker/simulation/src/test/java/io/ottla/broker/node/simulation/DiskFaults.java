@@ -39,7 +39,13 @@ final class DiskFaults {
         host.applyJournals();
         switch (random.nextInt(8)) {
             case 0 -> empty(host);
-            case 1 -> restore(host);
+            case 1 -> {
+                if (random.nextInt(3) == 0) {
+                    addOldFiles(host);
+                } else {
+                    restore(host);
+                }
+            }
             case 2 -> deleteOtherFile(host);
             case 3 ->
                 inAnyLog(
@@ -64,7 +70,6 @@ final class DiskFaults {
         }
         cluster.log().expectFindings();
         cluster.checks().withKeyed().forEach(records -> records.spoil(host));
-        host.noteLostSegment();
         host.losePower(files -> {
             if (!host.journalFiles().isEmpty()) {
                 Path file = cluster.anyOf(host.journalFiles());
@@ -104,7 +109,6 @@ final class DiskFaults {
 
     private void deleteSegment(SimulatedHost host, CommittedRecords records, Path segment) {
         records.spoil(host);
-        host.noteLostSegment();
         delete(host, List.of(records), segment);
     }
 
@@ -126,7 +130,7 @@ final class DiskFaults {
 
     /** A node without a ledger starts as after a power failure, so a run that spares it the one spares it the other. */
     private boolean mayLoseLedger(SimulatedHost host) {
-        return !host.hasLostSegment() && !cluster.checks().keepsPower(host);
+        return !cluster.checks().keepsPower(host);
     }
 
     /** Deleting a log's id is the operator's way to give the log to a new topic of the same name, as storms create. */
@@ -200,7 +204,6 @@ final class DiskFaults {
                     .filter(one -> one.baseOffset() == offset)
                     .findFirst();
             if (batch.isPresent() && random.nextInt(4) == 0) {
-                host.noteLostSegment();
                 host.files().delete(segment);
             } else if (batch.isPresent()) {
                 host.files().flipBit(segment, (long) Byte.SIZE * (batch.get().position() + RecordBatch.HEADER_SIZE));
@@ -266,12 +269,46 @@ final class DiskFaults {
         backups.put(host, backup);
     }
 
+    /** Leaves the logs as a second pass of rsync without {@code --delete} does, if the snapshot was the first. */
+    void addOldFiles(SimulatedHost host) {
+        Map<Path, byte[]> backup = backups.getOrDefault(host, Map.of());
+        StoredFiles files = host.files();
+        harm(host, cluster.checks().withKeyed(), "old files beside the new ones", () -> {
+            List<Path> logs = logsInBoth(host, backup);
+            backup.forEach((file, bytes) -> {
+                if (logs.contains(file.getParent())
+                        && !files.in(file.getParent()).contains(file)) {
+                    files.write(file, bytes);
+                }
+            });
+        });
+    }
+
+    /** The directories of the partitions that both the disk and the snapshot have. Kafka has no defence against a mix. */
+    private List<Path> logsInBoth(SimulatedHost host, Map<Path, byte[]> backup) {
+        return host.files()
+                .below(StoredFiles.ROOT)
+                .filter(file -> file.endsWith("partition.metadata")
+                        && !cluster.plan().passesForKafka(host.id)
+                        && !file.startsWith(cluster.plan().metadataLog())
+                        && Arrays.equals(backup.get(file), host.files().copyOf(file)))
+                .map(Path::getParent)
+                .toList();
+    }
+
+    /** Puts the last snapshot back, in place of the present logs or over them. */
+    void restore(SimulatedHost host) {
+        restore(host, random.nextBoolean());
+    }
+
     /**
      * Puts the last snapshot back, after a reboot. Raft cannot tell that a voter has gone back in time. So the operator
      * follows docs/recovery.md#a-volume-is-rolled-back, unless the other voters have all metadata and no vote is under
      * way. The last copy of the metadata stays.
+     *
+     * @param keepsNewFiles true if the logs keep the files that the snapshot lacks
      */
-    void restore(SimulatedHost host) {
+    void restore(SimulatedHost host, boolean keepsNewFiles) {
         Map<Path, byte[]> backup = backups.remove(host);
         if (backup == null) {
             return;
@@ -283,11 +320,16 @@ final class DiskFaults {
                 path -> isWhole || !path.startsWith(cluster.plan().metadataLog());
         host.losePower();
         StoredFiles files = host.files();
-        harm(host, cluster.checks().withKeyed(), isWhole ? "an old disk" : "old logs", () -> {
+        String what = (isWhole ? "an old disk" : "old logs") + (keepsNewFiles ? " over the new logs" : "");
+        harm(host, cluster.checks().withKeyed(), what, () -> {
+            List<Path> kept = keepsNewFiles ? logsInBoth(host, backup) : List.of();
             files.in(StoredFiles.ROOT).stream()
                     .flatMap(dir -> files.in(dir).stream())
-                    .filter(goesBack)
+                    .filter(path -> goesBack.test(path) && !kept.contains(path))
                     .forEach(files::delete);
+            if (keepsNewFiles) {
+                cluster.checks().withKeyed().forEach(records -> records.spoil(host));
+            }
             backup.keySet().stream().filter(goesBack).forEach(file -> files.write(file, backup.get(file)));
             if (isWhole && !isHarmless) {
                 host.loseVotes();

@@ -68,7 +68,6 @@ record MoveFaults(SimulatedCluster cluster) {
                         && cluster.random().nextBoolean();
                 cluster.log().expectFindings();
                 records.spoil(host);
-                host.noteLostSegment();
                 cluster.checks()
                         .harm(
                                 host,

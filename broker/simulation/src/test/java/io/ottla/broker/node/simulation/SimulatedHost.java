@@ -49,7 +49,6 @@ final class SimulatedHost {
     private String addedSettings = "";
     private boolean isGone;
     private boolean hasLostVotes;
-    private boolean hasLostSegment;
     private Runnable afterPowerFailure = () -> {};
 
     SimulatedHost(int id, SimulatedCluster cluster) {
@@ -250,15 +249,6 @@ final class SimulatedHost {
 
     void returnAfterAll() {
         isGone = false;
-    }
-
-    /** After the next start, only the node's ledger knows of the hole. */
-    void noteLostSegment() {
-        hasLostSegment = true;
-    }
-
-    boolean hasLostSegment() {
-        return hasLostSegment;
     }
 
     boolean isGone() {
