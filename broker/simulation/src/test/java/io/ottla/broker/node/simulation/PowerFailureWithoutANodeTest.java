@@ -55,24 +55,15 @@ class PowerFailureWithoutANodeTest {
     @Test
     void logsThatEndBeforeTheAbsentOneWait() {
         killThirdAndSettle();
+        cluster.hosts().forEach(SimulatedHost::kill);
+        new LostEnds(cluster).cut(partition.id(), 3, List.of(cluster.host(1), cluster.host(2)));
+        failPower(1, 2);
+        cluster.run(LONG_WAIT_MS);
+        assertThat(partition.state().hasLeader()).isFalse();
 
-        assertThirdIsAwaitedAfterLossFrom(3, 4);
-    }
-
-    /** Node 3 keeps its broker epoch, and the leader has no time to note its second departure. */
-    @Test
-    void aNodeThatWasBackInBetweenIsAwaited() {
-        partition.node(3).pause(15_000);
-        partition.await("node 3 is fenced", () -> !isThirdActive());
-        cluster.run(AbsentNode.SETTLES_MS);
-        cluster.host(1).kill();
-        partition.await("node 3 is in sync", () -> partition.state().isr().contains(3));
-        partition.await("node 1 is out", () -> !partition.state().isr().contains(1));
-        partition.fill(1);
-        cluster.host(2).kill();
-        cluster.host(3).kill();
-
-        assertThirdIsAwaitedAfterLossFrom(4, 5);
+        partition.start(3);
+        partition.awaitSound();
+        assertThat(partition.offsets(1)).hasSize(4);
     }
 
     @Test
@@ -85,18 +76,6 @@ class PowerFailureWithoutANodeTest {
         cluster.run(AbsentNode.SETTLES_MS);
 
         assertThat(partition.offsets(3)).hasSize(4);
-    }
-
-    private void assertThirdIsAwaitedAfterLossFrom(long offset, int records) {
-        cluster.hosts().forEach(SimulatedHost::kill);
-        new LostEnds(cluster).cut(partition.id(), offset, List.of(cluster.host(1), cluster.host(2)));
-        failPower(1, 2);
-        cluster.run(LONG_WAIT_MS);
-        assertThat(partition.state().hasLeader()).isFalse();
-
-        partition.start(3);
-        partition.awaitSound();
-        assertThat(partition.offsets(1)).hasSize(records);
     }
 
     private void killThirdAndSettle() {

@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.message.EndTxnRequest;
 import io.ottla.wire.message.EndTxnResponse;
 import io.ottla.wire.message.InitProducerIdRequest;
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
 final class TransactionalWriter extends SimulatedClient {
 
     private static final int BATCHES_MAX = OpenBatches.IN_FLIGHT_MAX;
+
+    /** In a compacted topic, these transactions have a key that no other writes. Their records outlive many compactions. */
+    private static final int OWN_KEY_ONE_IN = 4;
 
     /** The errors that end a transaction: it has taken too long, or the producer's epoch is no longer valid. */
     static final Set<ErrorCode> ENDED = Set.of(
@@ -176,11 +180,13 @@ final class TransactionalWriter extends SimulatedClient {
         short batchEpoch = producerEpoch;
         long timestampMs = cluster.network().nowMs();
         String value = transaction;
+        boolean hasOwnKey =
+                cluster.kindOf(partition.topic()) == LogHistory.Kind.COMPACTED && transactions % OWN_KEY_ONE_IN == 1;
         Supplier<ProduceRequest> request = () -> {
-            var batch = cluster.clients()
-                    .batchOf(timestampMs, sequence, value)
-                    .producer(batchProducerId, batchEpoch, sequence)
-                    .transactional();
+            BatchBuilder batch = hasOwnKey
+                    ? new BatchBuilder().append(timestampMs, Records.bytes(value), Records.bytes(value))
+                    : cluster.clients().batchOf(timestampMs, sequence, value);
+            batch.producer(batchProducerId, batchEpoch, sequence).transactional();
             return Requests.produceRequest(-1, "", partition.partition(), Records.records(batch))
                     .transactionalId(id);
         };
