@@ -20,6 +20,7 @@ enum LastRun {
     OFFLINE(LogTrust.UNSURE, "was offline"),
     FOREIGN(LogTrust.UNSURE, "was last used by Kafka or an earlier release"),
     UNKNOWN(LogTrust.UNSURE, "has no ledger"),
+    KILLED_WITHOUT_LEDGER(LogTrust.UNSURE, "has no ledger, but the kernel has kept all writes"),
     OUTDATED(LogTrust.SHORT, "is older than the broker's last run, as after a restore from a backup");
 
     private final LogTrust trust;
@@ -51,7 +52,7 @@ enum LastRun {
             return FOREIGN;
         }
         if (ledger.isEmpty()) {
-            return UNKNOWN;
+            return !wasOffline && CacheWitness.holds(disk, dir) ? KILLED_WITHOUT_LEDGER : UNKNOWN;
         }
         return wasOffline ? OFFLINE : OUTDATED;
     }
@@ -86,7 +87,7 @@ enum LastRun {
         if ((this == STOPPED || this == KILLED || this == CRASHED) && registered.marksCompactions()) {
             kept.add(Kept.COMPACTION_MARKS);
         }
-        if (this == KILLED) {
+        if (this == KILLED || this == KILLED_WITHOUT_LEDGER) {
             kept.add(Kept.ALL_WRITES);
         }
         return kept;

@@ -122,15 +122,10 @@ final class DiskFaults {
                 .toList();
         if (!files.isEmpty()) {
             Path file = cluster.anyOf(files);
-            if (file.endsWith("ottla-ledger") ? mayLoseLedger(host) : !isIdOfReplaceableTopic(file)) {
+            if (!isIdOfReplaceableTopic(file)) {
                 delete(host, List.of(), file);
             }
         }
-    }
-
-    /** A node without a ledger starts as after a power failure, so a run that spares it the one spares it the other. */
-    private boolean mayLoseLedger(SimulatedHost host) {
-        return !cluster.checks().keepsPower(host);
     }
 
     /** Deleting a log's id is the operator's way to give the log to a new topic of the same name, as storms create. */
