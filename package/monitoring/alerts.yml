@@ -298,7 +298,7 @@ groups:
           description: >-
             Other replicas serve their partitions. After damage, they return when they are copied again. On a full disk,
             they return when you make room, and on a slow one when it recovers. A stale one needs a sound leader, and room
-            for a second copy of its log. See "Damaged records", "A full disk", "A slow disk" and "A stale replica" in
+            for one more segment. See "Damaged records", "A full disk", "A slow disk" and "A stale replica" in
             docs/recovery.md.
 
       # A series begins with its first errors. They are new if the node was scraped without them, or has just started.

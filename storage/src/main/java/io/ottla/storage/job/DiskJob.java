@@ -167,11 +167,6 @@ public final class DiskJob {
         stallsAtMs = NEVER;
     }
 
-    /** True if another job of this kind runs on the disk. */
-    public boolean hasPeers() {
-        return budget.runningCount(kind) > (isRunning ? 1 : 0);
-    }
-
     /** The job's part of the throttle of its kind. */
     public double bytesPerSecond() {
         return jobs.bytesPerSecondOf(this);

@@ -8,7 +8,7 @@ public enum JobKind {
     REPAIR(4),
     /** Its memory follows the {@code log.cleaner} settings, which also limit how many run. */
     COMPACTION(Integer.MAX_VALUE),
-    /** Copies a log anew from its leader. */
+    /** Rebuilds a log, one segment at a time. */
     COPY(16),
     /** Copies a log to another data folder. The job belongs to the target. */
     MOVE(8),
@@ -33,6 +33,6 @@ public enum JobKind {
 
     /** True if the job may use the disk's reserve, since a full disk may depend on it to get room. */
     boolean mayUseReserve() {
-        return this == REPAIR || this == COMPACTION;
+        return this == REPAIR || this == COMPACTION || this == COPY;
     }
 }

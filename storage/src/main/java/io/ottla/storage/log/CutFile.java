@@ -31,7 +31,7 @@ public record CutFile(
     public enum Reason {
         /** The leader does not have the records. */
         DIVERGED,
-        /** The log is damaged or stale, and the records are copied from the leader again. */
+        /** The log's tail is damaged, and the records are copied from the leader again. */
         REPAIR,
         /** The topic has become a mirror of a cluster that lacks the records, or some of them. */
         REVERSED

@@ -51,15 +51,15 @@ class DiskJobsTest {
 
     @Test
     void writtenBytesAreNoLongerReserved() {
-        running(JobKind.COPY, 60).done(50 * MIB, 0);
+        running(JobKind.MOVE, 60).done(50 * MIB, 0);
         disk.limitSpace(60 * MIB);
-        assertThat(open(JobKind.COPY, 41).mayRun(0)).isFalse();
-        running(JobKind.COPY, 40);
+        assertThat(open(JobKind.MOVE, 41).mayRun(0)).isFalse();
+        running(JobKind.MOVE, 40);
     }
 
     @Test
     void aJobThatCannotFitBlocksNoOther() {
-        DiskJob large = open(JobKind.COPY, 130);
+        DiskJob large = open(JobKind.MOVE, 130);
         assertThat(large.mayRun(0)).isFalse();
         assertThat(large.report().waitsFor()).isEqualTo("30 MiB more room");
         running(JobKind.MOVE, 100);

@@ -9,8 +9,10 @@ import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,8 +101,6 @@ class KeepingCutTest {
             long end = bed.log.logEndOffset();
             assertThat(bed.readAll(0).keySet()).as("operation %d", operation).containsExactlyElementsOf(range(0, end));
             assertThat(range(end, RECORDS)).as("operation %d", operation).isSubsetOf(kept());
-            boolean isHalfRepaired = reason == CutFile.Reason.REPAIR && end > 0 && end < RECORDS;
-            assertThat(bed.log.health().isDamaged()).isEqualTo(isHalfRepaired);
         }
     }
 
@@ -137,11 +137,17 @@ class KeepingCutTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"delete, 4", "compact, 0"})
-    void aRepairBeginsAtTheDamagedSegmentUnlessTheLogIsCompacted(String policy, long offset) {
+    @ValueSource(strings = {"delete", "compact"})
+    void aTailWithADamagedHeaderIsCutAtTheLastSoundBatch(String policy) throws IOException {
         fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
-        bed.log.health().noteDamage(6, 7);
-        assertThat(bed.log.cuts().repairOffset()).isEqualTo(offset);
+        Path segment = bed.folder.resolve("00000000000000000004.log");
+        long batchBytes = bed.disk.stat(segment).sizeBytes() / 4;
+        bed.simulatedDisk()
+                .flipBit(segment, Byte.SIZE * (2 * batchBytes + RecordBatch.LENGTH_PREFIX_SIZE + Integer.BYTES));
+
+        cut(6, CutFile.Reason.REPAIR);
+
+        assertThat(bed.readAll(0).keySet()).containsExactlyElementsOf(range(0, 5));
     }
 
     @ParameterizedTest

@@ -89,16 +89,23 @@ final class RepairTestBed {
     /** Repairs all known damage. Returns the last step's result. */
     Next repair() {
         Next next = Next.SWAP;
-        while (next == Next.SWAP && logs.log.health().isDamaged()) {
+        while (next == Next.SWAP && logs.log.repairs().due().isPresent()) {
+            if (logs.log.repairs().isInActiveSegment()) {
+                if (!logs.log.rebuilds().tryToEnd(logs.nowMs)) {
+                    logs.log.roll(logs.nowMs);
+                    logs.log.flushes().flushAll();
+                }
+                continue;
+            }
             SegmentRepair repair = logs.log.repairs().begin(logs.nowMs);
             next = Next.COPY;
             while (next == Next.COPY || next == Next.FILL) {
                 next = next == Next.COPY
                         ? repair.copy()
-                        : repair.fill(fetch(repair.wanted().fromOffset()), terms);
+                        : repair.fill(fetch(repair.wanted().fromOffset()), repair.takesAll() ? SourceTerms.ANY : terms);
             }
             if (next == Next.SWAP) {
-                logs.log.repairs().finish(repair, logs.nowMs);
+                logs.log.repairs().finish(repair, 0, logs.nowMs);
             } else {
                 logs.log.repairs().discard(repair);
             }

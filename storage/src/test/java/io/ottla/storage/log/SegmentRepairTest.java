@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.repair.SegmentRepair.Next;
 import io.ottla.storage.log.repair.SourceTerms;
@@ -150,20 +151,63 @@ class SegmentRepairTest {
         assertThat(bed.repair()).isEqualTo(Next.OTHER_HISTORY);
     }
 
-    @Test
-    void aLogWhoseSnapshotsHaveMissedTheBatchMustBeCut() throws IOException {
+    /** Damages the first batch of an aborted transaction, and lets a start read all later state without it. */
+    private void hideFirstBatch(RepairTestBed bed) throws IOException {
         flip(bed, 0, RECORD_BIT);
         for (String name : bed.logs.disk.list(bed.logs.folder)) {
-            if (name.endsWith(".snapshot")) {
+            if (name.endsWith(".snapshot") || name.endsWith("index")) {
                 bed.logs.disk.delete(bed.logs.folder.resolve(name));
             }
         }
-        // The start rebuilds the second segment's index, and with it the snapshot before that segment.
-        bed.logs.disk.delete(bed.logs.folder.resolve(
-                SegmentFileName.of(baseOffsetOf(bed.segments().get(1)), SegmentFileName.Kind.OFFSET_INDEX)));
         bed.logs.open(0, endOffset, false);
         bed.scrub();
+    }
 
-        assertThat(bed.repair()).isEqualTo(Next.CUT);
+    @Test
+    void laterSegmentsGetTheTransactionsThatTheDamageHasHidden() throws IOException {
+        hideFirstBatch(bed);
+        assertThat(bed.logs.log.abortedTransactions(0, endOffset)).isNotEqualTo(aborted);
+
+        assertThat(bed.repair()).isEqualTo(Next.SWAP);
+
+        assertWhole(bed);
+        assertThat(bed.fetchedBatches).isOne();
+        assertThat(bed.logs.disk.list(bed.logs.folder)).noneMatch(name -> name.startsWith("rebuild-"));
+    }
+
+    @Test
+    void aRebuildGoesOnAfterAPowerFailureAtAnyStep() throws IOException {
+        boolean hasCrashed = true;
+        for (int operation = 1; hasCrashed; operation += 3) {
+            RepairTestBed crashing = new RepairTestBed(1).fill(ROUNDS);
+            hideFirstBatch(crashing);
+            List<OffsetRange> ledger = crashing.logs.log.health().damage();
+            SimulatedDisk disk = crashing.logs.simulatedDisk();
+            disk.crashIn(disk.operations() + operation);
+            try {
+                crashing.repair();
+                hasCrashed = false;
+            } catch (SimulatedCrash crash) {
+                ledger = crashing.logs.log.health().damage();
+            }
+            crashing.logs.disk = disk.afterPowerLoss();
+            crashing.logs.open(0, endOffset, false);
+            ledger.forEach(range -> crashing.logs.log.health().noteDamage(range.fromOffset(), range.toOffset()));
+
+            assertThat(crashing.repair()).as("operation %d", operation).isEqualTo(Next.SWAP);
+            assertWhole(crashing);
+        }
+    }
+
+    @Test
+    void aRebuildCorrectsTheEpochsThatItsBatchesContradict() {
+        bed.logs.log.epochs().assign(5, 7);
+        bed.logs.log.rebuilds().fetchAll();
+
+        assertThat(bed.repair()).isEqualTo(Next.SWAP);
+
+        assertWhole(bed);
+        assertThat(bed.logs.log.epochs().at(7)).hasValue(0);
+        assertThat(bed.logs.log.epochs().at(endOffset - 1)).hasValue(0);
     }
 }

@@ -207,11 +207,11 @@ class TieredLogTest {
     }
 
     @Test
-    void aRepairOfTheFirstSegmentKeepsTheStart() {
+    void aDamagedTailFromTheFirstSegmentOnKeepsTheStart() {
         freeDiskUpTo(3);
         bed.log.health().noteDamage(3, 4);
         assertThat(bed.log.firstStoredOffset()).isZero();
-        CutTask cut = bed.log.cuts().begin(bed.log.cuts().repairOffset(), CutFile.Reason.REPAIR, bed.nowMs);
+        CutTask cut = bed.log.cuts().begin(3, CutFile.Reason.REPAIR, bed.nowMs);
         cut.run(bed.disk);
         bed.log.cuts().finish(cut, bed.nowMs);
         assertStarts(0, 0);

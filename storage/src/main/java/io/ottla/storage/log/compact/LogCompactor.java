@@ -165,7 +165,9 @@ public final class LogCompactor {
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
     private boolean awaitsRepair() {
-        return log.health.isRepairRunning() || (log.health.isRepairable() && log.health.isDamaged());
+        return log.health.isRepairRunning()
+                || (log.health.isRepairable()
+                        && (log.health.isDamaged() || log.health.rebuild().isPresent()));
     }
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */

@@ -49,6 +49,13 @@ public final class LogMarks {
         }
     }
 
+    /** Notes that all records were taken from logs that were cleaned below {@code offset}. */
+    public void raiseCleaned(long offset) {
+        if (offset > log.marks().cleaned().offset()) {
+            change(() -> storeCleaned(offset));
+        }
+    }
+
     /** The transaction indexes may lack aborted transactions below this offset, since compaction has removed their records. */
     public long unlistedOffset() {
         return Math.max(log.marks().onceCleaned().offset(), compactor.everCleanedOffset());

@@ -5,7 +5,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.compact.LogCompactor;
-import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
@@ -61,20 +60,6 @@ public final class LogCuts {
     }
 
     /**
-     * The offset from which a repair copies the log again: the start of the first damaged segment. A compacted log is
-     * copied whole, and so is a stale one, which has no damage. Otherwise it could keep a record whose tombstone the
-     * leader has already removed.
-     */
-    public long repairOffset() {
-        int index = log.health.isDamaged()
-                ? log.segments.floor(log.health.damage().getFirst().fromOffset())
-                : 0;
-        return index <= 0 || compactor.isCompacted()
-                ? log.localStartOffset()
-                : Math.max(log.logStartOffset(), log.segments.get(index).baseOffset());
-    }
-
-    /**
      * The first offset that is missing at the end of a segment, as after a power failure, or else the log's end. Reads
      * the last batches of each segment. In a compacted log, a gap tells nothing.
      */
@@ -100,12 +85,23 @@ public final class LogCuts {
     public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
         cutter.appender.writeUnder(guard);
         compactor.cancel();
-        return guard.runRepeatable(
-                "truncating",
-                () -> plan(
-                        isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset),
-                        reason,
-                        nowMs));
+        return guard.runRepeatable("truncating", () -> plan(startOfCut(offset, reason), reason, nowMs));
+    }
+
+    private long startOfCut(long offset, CutFile.Reason reason) throws IOException {
+        if (reason != CutFile.Reason.REPAIR) {
+            return isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset);
+        }
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        try {
+            segment.find(offset);
+            return startOfGap(offset);
+        } catch (CorruptLogException damaged) {
+            // A damaged header hides the position, but that of the last sound batch is known.
+            long soundOffset =
+                    segment.headerBefore(offset).map(RecordBatch::baseOffset).orElse(segment.baseOffset());
+            return Math.max(soundOffset, log.logStartOffset());
+        }
     }
 
     /**
@@ -262,36 +258,7 @@ public final class LogCuts {
         gaps().forget();
     }
 
-    /** Gives up the files of repairs before the log has their records again. The caller runs their deletion. */
-    public PendingDeletions.Deletion dropRepairFiles(long nowMs) {
-        List<CutFile> dropped = repairFiles();
-        dropped.forEach(log::forgetCutFile);
-        return new PendingDeletions.Deletion(
-                log.logDir(),
-                dropped.stream().map(file -> log.folder.resolve(file.name())).toList(),
-                nowMs);
-    }
-
-    /** The file of a repair that tells of the most committed records. */
-    public Optional<CutFile> furthestRepairFile() {
-        return files().stream().filter(LogCuts::isOfRepair).max(Comparator.comparingLong(CutFile::highWatermark));
-    }
-
-    /** The size of the files of repairs. Asks the disk for each. */
-    public long repairBytes() {
-        return guard.runRepeatable("reading", () -> {
-            long bytes = 0;
-            for (CutFile file : repairFiles()) {
-                bytes += log.environment
-                        .disk()
-                        .stat(log.folder.resolve(file.name()))
-                        .sizeBytes();
-            }
-            return bytes;
-        });
-    }
-
-    /** The first file comes last, or a crash between two of them would look like an interrupted cut. */
+    /** The first file comes last, or release 1.2.0 would take a crash between two of them for an interrupted cut. */
     private List<CutFile> repairFiles() {
         return files().stream()
                 .filter(LogCuts::isOfRepair)
@@ -332,16 +299,6 @@ public final class LogCuts {
 
     private static boolean isOfRepair(CutFile file) {
         return file.reason() == CutFile.Reason.REPAIR;
-    }
-
-    /** Notes damage if a crash has left the first segments of a log that was to be copied whole. */
-    public void noteInterruptedRepair() {
-        boolean hasOldStart = files().stream()
-                .filter(LogCuts::isOfRepair)
-                .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
-        if (compactor.isCompacted() && awaitsRepair() && hasOldStart) {
-            log.health.noteDamage(log.localStartOffset(), log.logEndOffset());
-        }
     }
 
     /** Deletes the files whose time is over, and forgets those that an operator has removed. */

@@ -29,6 +29,7 @@ import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.OffsetSearch;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.log.repair.LogRebuilds;
 import io.ottla.storage.log.repair.LogRepairs;
 import io.ottla.storage.log.state.LogEpochs;
 import io.ottla.storage.log.state.LogGuard;
@@ -91,9 +92,6 @@ public final class PartitionLog {
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
         configure(config);
-        if (!log.cutFiles().isEmpty()) {
-            cuts().noteInterruptedRepair();
-        }
     }
 
     // The log and its parts.
@@ -182,6 +180,11 @@ public final class PartitionLog {
     /** Replaces damaged records. */
     public LogRepairs repairs() {
         return new LogRepairs(log, guard, flusher, reader, compactor, coldReads);
+    }
+
+    /** Begins and ends the repairs that span many segments. */
+    public LogRebuilds rebuilds() {
+        return new LogRebuilds(log, guard, compactor);
     }
 
     public LogFlushes flushes() {

@@ -42,11 +42,15 @@ final class DamagedSegment {
     DamagedSegment(RepairPlan plan, LeaderEpochCache epochs) {
         this.plan = plan;
         this.epochs = epochs;
+        this.position = plan.fetchedEndOffset() > 0 ? UNKNOWN : 0;
         this.segment = new LogSegment(plan.newPool(), plan.folder(), plan.segment(), 0, 0);
     }
 
     /** Reads and checks some batches from {@code offset} on. It also finds damage that the log does not know of. */
     Piece read(long offset) throws ShortageException {
+        if (offset < plan.fetchedEndOffset()) {
+            return Piece.ofDamage(plan.fetchedEndOffset());
+        }
         Optional<OffsetRange> known = plan.damage().stream()
                 .filter(range -> range.toOffset() > offset)
                 .findFirst();

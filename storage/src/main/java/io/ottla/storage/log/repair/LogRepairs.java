@@ -15,9 +15,10 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Begins and ends the repair of a damaged log's first damaged segment. Made for one call, on the log's thread. */
+/** Begins and ends the repair of one segment: the next one of a {@link Rebuild}, or else the first damaged one. Made for one call, on the log's thread. */
 public final class LogRepairs {
     private final LogState log;
     private final LogGuard guard;
@@ -41,13 +42,47 @@ public final class LogRepairs {
         this.coldReads = coldReads;
     }
 
-    private int index() {
-        return Math.max(0, log.segments.floor(log.health.damage().getFirst().fromOffset()));
+    /** The offsets that are repaired next; empty for a sound log. A rebuild's range may end after the log. */
+    public Optional<OffsetRange> due() {
+        return log.health
+                .rebuild()
+                .map(progress -> progress.within(log.localStartOffset(), log.logEndOffset())
+                        .nextOffset())
+                .map(offset -> new OffsetRange(offset, Math.max(offset + 1, log.logEndOffset())))
+                .or(() -> log.health.damage().stream().findFirst());
     }
 
-    /** The end of the first damaged segment. */
+    private int index() {
+        return Math.max(0, log.segments.floor(due().orElseThrow().fromOffset()));
+    }
+
+    /** The end of the segment. */
     public long endOffset() {
         return log.endOfSegment(index());
+    }
+
+    /** The first offsets in the segment that another replica must deliver. */
+    public Optional<OffsetRange> firstWanted() {
+        long fromOffset = due().orElseThrow().fromOffset();
+        long endOffset = endOffset();
+        return log.health
+                .rebuild()
+                .map(progress -> Math.min(progress.fetchedEndOffset(), endOffset))
+                .filter(toOffset -> fromOffset < toOffset)
+                .map(toOffset -> new OffsetRange(fromOffset, toOffset))
+                .or(() -> log.health.damage().stream()
+                        .filter(range -> range.toOffset() > fromOffset && range.fromOffset() < endOffset)
+                        .findFirst());
+    }
+
+    /** Gives the closed segment an empty file in the place of one that was removed while it was the active one. */
+    public void replaceRemovedFile(long baseOffset) {
+        guard.run("repairing", () -> {
+            flusher.leaveJournal(baseOffset);
+            log.withRoom(log.segments.get(log.segments.floor(baseOffset))::beginAnew);
+            reader.forget();
+            return null;
+        });
     }
 
     /** True if the log must roll before the repair. */
@@ -77,7 +112,8 @@ public final class LogRepairs {
                 segment,
                 earlier,
                 range,
-                damageBelow(range.toOffset()),
+                damageIn(range),
+                log.health.rebuild(),
                 log.epochs.entries(),
                 log.config().segments(),
                 coldReads.rewrites());
@@ -85,10 +121,9 @@ public final class LogRepairs {
         return new SegmentRepair(plan, new RepairedProducers(log, compactor.everCleanedOffset(), nowMs));
     }
 
-    private List<OffsetRange> damageBelow(long endOffset) {
+    private List<OffsetRange> damageIn(OffsetRange segment) {
         return log.health.damage().stream()
-                .filter(range -> range.fromOffset() < endOffset)
-                .map(range -> new OffsetRange(range.fromOffset(), Math.min(range.toOffset(), endOffset)))
+                .flatMap(range -> range.within(segment).stream())
                 .toList();
     }
 
@@ -96,7 +131,8 @@ public final class LogRepairs {
     public boolean isCurrent(SegmentRepair repair) {
         RepairPlan plan = repair.plan;
         return plan.rewrites() == coldReads.rewrites()
-                && plan.damage().equals(damageBelow(plan.range().toOffset()));
+                && plan.rebuild().equals(log.health.rebuild())
+                && plan.damage().equals(damageIn(plan.range()));
     }
 
     /** The terms for the batches that a replica with these marks has sent for a compacted log. */
@@ -117,16 +153,27 @@ public final class LogRepairs {
         compactor.cleanAgainFrom(Math.max(source.cleanedOffset(), range.fromOffset()));
     }
 
-    /** Puts a complete segment in the place of the damaged one. Returns false after a shortage, and has then discarded it. */
-    public boolean finish(SegmentRepair repair, long nowMs) {
+    /**
+     * Puts a complete segment in the place of the old one. If the log's later state was read from the damaged batches, a
+     * rebuild of the later segments begins. Returns false after a shortage.
+     *
+     * @param cleanedOffset the lowest cleaned offset of the logs that have delivered records
+     */
+    public boolean finish(SegmentRepair repair, long cleanedOffset, long nowMs) {
         Invariant.check(isCurrent(repair), "a repair replaces only the segment that it has read");
         log.health.noteRepairRuns(false);
+        LogRebuilds rebuilds = new LogRebuilds(log, guard, compactor);
+        OffsetRange range = repair.plan.range();
         return guard.runBeside("repairing", () -> {
-            if (new SegmentSwap(log, flusher, reader, repair.facts())
-                    .replace(1, nowMs)
-                    .isPresent()) {
+            SegmentSwap swap = new SegmentSwap(log, flusher, reader, repair.facts());
+            if (!repair.fitsLog && !rebuilds.tryToBeginAt(range.fromOffset(), nowMs)) {
+                swap.discard();
                 return false;
             }
+            if (swap.replace(1, nowMs).isPresent()) {
+                return false;
+            }
+            repair.otherEpochs.forEach((epoch, offsets) -> log.epochs.correct(offsets, epoch));
             if (repair.endOffset() < repair.plan.range().toOffset()) {
                 addEmptySegmentAfter(repair, nowMs);
             }
@@ -134,9 +181,9 @@ public final class LogRepairs {
             log.environment.disk().forceDirectory(log.folder);
             log.segmentList.force();
 
-            log.health.noteRepairedBelow(repair.endOffset());
+            log.health.noteRepaired(new OffsetRange(range.fromOffset(), repair.endOffset()));
             compactor.noteRepaired();
-            return true;
+            return log.health.rebuild().isEmpty() || rebuilds.tryToPass(repair, cleanedOffset, nowMs);
         });
     }
 

@@ -3,11 +3,13 @@ package io.ottla.storage.log.repair;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.SegmentConfig;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.SegmentFacts;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The facts about a damaged segment when its repair begins. Immutable.
@@ -15,6 +17,7 @@ import java.util.List;
  * @param earlier the segments before it. They are read only if the producers' snapshot at its start is lost
  * @param range its offsets, without those below the log's start
  * @param damage the known damage within the range, ascending
+ * @param rebuild empty if only this segment is repaired
  * @param rewrites how often the log's files had been compacted or truncated
  */
 record RepairPlan(
@@ -24,11 +27,19 @@ record RepairPlan(
         List<SegmentFacts> earlier,
         OffsetRange range,
         List<OffsetRange> damage,
+        Optional<Rebuild> rebuild,
         List<EpochEntry> epochs,
         SegmentConfig config,
         long rewrites) {
     /** A segment and its three indexes. */
     private static final int OPEN_FILES = 4;
+
+    /** All records below this offset are taken from another replica, whatever the segment has. */
+    long fetchedEndOffset() {
+        return rebuild.filter(Rebuild::fetches)
+                .map(progress -> Math.min(progress.fetchedEndOffset(), range.toOffset()))
+                .orElse(0L);
+    }
 
     FilePool newPool() {
         return FilePool.forOneTask(disk, OPEN_FILES);

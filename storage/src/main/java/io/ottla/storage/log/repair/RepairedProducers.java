@@ -11,11 +11,13 @@ import io.ottla.storage.producer.CompletedTransaction;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerSnapshot.Entry;
 import io.ottla.storage.producer.ProducerStateTable;
+import io.ottla.storage.producer.ProducerView;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,6 +34,7 @@ final class RepairedProducers {
     private final long cleanedOffset;
     private final boolean mayHaveMissedBatches;
     private final boolean hasRemotePart;
+    private final long logStartOffset;
 
     private long recordCount;
 
@@ -44,11 +47,16 @@ final class RepairedProducers {
         this.cleanedOffset = cleanedOffset;
         this.mayHaveMissedBatches = log.health.hiddenEndOffset() > 0;
         this.hasRemotePart = log.hasRemotePart();
+        this.logStartOffset = log.logStartOffset();
     }
 
     /** Loads the state at the segment's start. Returns false if only tiered storage has it. */
     boolean begin(RepairPlan plan) throws IOException {
         long baseOffset = plan.segment().baseOffset();
+        if (beginsWithNone(plan)) {
+            replayed.clear(baseOffset);
+            return true;
+        }
         if (hasRemotePart && snapshots.newest(baseOffset).isEmpty()) {
             return false;
         }
@@ -64,6 +72,15 @@ final class RepairedProducers {
         return true;
     }
 
+    /** True at the start of a log that is taken from its leader. Its own snapshot may list a transaction whose marker is gone. */
+    boolean beginsWithNone(RepairPlan plan) {
+        return plan.fetchedEndOffset() > 0 && plan.range().fromOffset() <= logStartOffset;
+    }
+
+    List<Long> inTransaction() {
+        return replayed.inTransaction().stream().map(ProducerView::producerId).toList();
+    }
+
     /** Applies a batch that {@code segment} has just got. */
     void apply(LogSegment segment, RecordBatch batch, int position) throws IOException {
         Optional<CompletedTransaction> ended =
@@ -75,6 +92,10 @@ final class RepairedProducers {
         replayed.highWatermarkAdvanced(batch.nextOffset());
         replayed.thinOut(nowMs);
         recordCount += batch.recordCount();
+    }
+
+    void advanceTo(long offset) {
+        replayed.advanceTo(offset);
     }
 
     ProducerSnapshot snapshot() {

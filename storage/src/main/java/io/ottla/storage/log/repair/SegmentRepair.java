@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Writes the replacement for one damaged segment: its own sound batches, and another replica's in the place of the rest.
@@ -53,6 +55,12 @@ public final class SegmentRepair {
 
     private boolean differs;
 
+    /** False if the log's later snapshots were read from the damaged batches. Valid once the segment is complete. */
+    boolean fitsLog = true;
+
+    /** The epochs of fetched batches that the log's list of epochs contradicts. */
+    final SortedMap<Integer, OffsetRange> otherEpochs = new TreeMap<>();
+
     /** The work that follows a step. */
     public enum Next {
         /** Call {@link #copy}. */
@@ -65,8 +73,10 @@ public final class SegmentRepair {
         OTHER_HISTORY,
         /** The segment is complete. */
         SWAP,
-        /** The log's later state is wrong too, so it must be cut. */
-        CUT
+        /** One file cannot hold the segment. Note the {@link #rest} as damage, and the next repair splits it off. */
+        TOO_LARGE,
+        /** Only tiered storage has the producers' state at the segment's start. */
+        LACKS_PRODUCERS
     }
 
     SegmentRepair(RepairPlan plan, RepairedProducers producers) {
@@ -80,6 +90,21 @@ public final class SegmentRepair {
 
     public OffsetRange wanted() {
         return new OffsetRange(claimedOffset.orElse(nextOffset), damagedToOffset);
+    }
+
+    /** True if the {@link #wanted} offsets belong to a {@link Rebuild}, which takes them without any terms. */
+    public boolean takesAll() {
+        return nextOffset < plan.fetchedEndOffset();
+    }
+
+    /** The offsets that are not done. */
+    public OffsetRange rest() {
+        return new OffsetRange(nextOffset, plan.range().toOffset());
+    }
+
+    /** The producers whose transactions are open after the written batches. */
+    public List<Long> inTransaction() {
+        return producers.inTransaction();
     }
 
     public int writtenBytes() {
@@ -105,7 +130,7 @@ public final class SegmentRepair {
         return step(() -> {
             if (written == null) {
                 if (!producers.begin(plan)) {
-                    return Next.CUT;
+                    return Next.LACKS_PRODUCERS;
                 }
                 written = LogSegment.createCleaned(plan.newPool(), plan.folder(), writtenOffset, 0);
             }
@@ -115,7 +140,7 @@ public final class SegmentRepair {
                     && writtenBytes() < limitBytes) {
                 DamagedSegment.Piece piece = old.read(nextOffset);
                 if (piece.batches().remaining() > Integer.MAX_VALUE - writtenBytes()) {
-                    return Next.CUT;
+                    return Next.TOO_LARGE;
                 }
                 take(piece);
             }
@@ -183,20 +208,20 @@ public final class SegmentRepair {
     private Optional<Next> add(RecordBatch batch, SourceTerms terms) throws IOException {
         if (batch.baseOffset() < writtenOffset
                 || batch.nextOffset() > plan.range().toOffset()
-                || !hasOwnEpoch(batch)) {
+                || !(takesAll() || hasOwnEpoch(batch))) {
             return Optional.of(Next.OTHER_HISTORY);
         }
         long sizeBytes = (long) writtenBytes() + batch.sizeInBytes();
         boolean isFull =
                 sizeBytes > Math.max(plan.config().bytes(), plan.segment().sizeBytes());
-        OffsetRange last = plan.damage().getLast();
-        boolean isRestLost = last.contains(batch.baseOffset())
-                && last.toOffset() == plan.range().toOffset();
+        boolean isRestLost = plan.damage().stream()
+                .anyMatch(last -> last.contains(batch.baseOffset())
+                        && last.toOffset() == plan.range().toOffset());
         if (isFull && isRestLost && writtenOffset > plan.range().fromOffset()) {
             return Optional.of(finish());
         }
         if (sizeBytes > Integer.MAX_VALUE || !written.canHold(batch.lastOffset())) {
-            return Optional.of(Next.CUT);
+            return Optional.of(Next.TOO_LARGE);
         }
 
         boolean isConfirmed = old.confirms(batch);
@@ -204,6 +229,12 @@ public final class SegmentRepair {
             return Optional.of(Next.TERMS_BROKEN);
         }
         differs |= !isConfirmed;
+        if (!hasOwnEpoch(batch)) {
+            otherEpochs.merge(
+                    batch.partitionLeaderEpoch(),
+                    new OffsetRange(batch.baseOffset(), batch.nextOffset()),
+                    (first, later) -> new OffsetRange(first.fromOffset(), later.toOffset()));
+        }
         old.pass(batch, isConfirmed);
         write(batch.bytes());
         if (old.confirmsGapUpTo(damagedToOffset)) {
@@ -245,7 +276,9 @@ public final class SegmentRepair {
 
     private Next finish() throws IOException {
         written.finish();
-        return producers.fitLog(plan, nextOffset) ? Next.SWAP : Next.CUT;
+        producers.advanceTo(nextOffset);
+        fitsLog = plan.rebuild().isPresent() || producers.fitLog(plan, nextOffset);
+        return Next.SWAP;
     }
 
     private Next step(LogGuard.Step<Next> work) {

@@ -13,6 +13,9 @@ import io.ottla.wire.batch.RecordBatch;
  * @param abortedFromOffset from here up to {@code abortedToOffset}, it may have aborted records that this log no longer lists
  */
 public record SourceTerms(boolean mayLack, boolean mayAdd, long abortedFromOffset, long abortedToOffset) {
+    /** The terms of a rebuild, which makes the log equal to its source. */
+    public static final SourceTerms ANY = new SourceTerms(true, true, 0, 0);
+
     /** @param isLeader true if this replica is in sync, and the source leads. Only a leader gives up records */
     public static SourceTerms ofPlainLog(boolean isLeader) {
         return new SourceTerms(isLeader, true, 0, 0);

@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.log.OffsetRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -68,6 +69,21 @@ public final class LogEpochs {
                         || entry.startOffset() < known.getFirst().startOffset())
                 .forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
         known.forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
+    }
+
+    /** Gives a range the epoch that its batches have, and drops the entries that contradict it. */
+    public void correct(OffsetRange range, int epoch) {
+        List<EpochEntry> known = cache.entries();
+        int epochAfter = at(range.toOffset()).orElse(epoch);
+        clear();
+        known.stream()
+                .filter(entry -> entry.startOffset() < range.fromOffset())
+                .forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
+        cache.assign(epoch, range.fromOffset());
+        cache.assign(Math.max(epoch, epochAfter), range.toOffset());
+        known.stream()
+                .filter(entry -> entry.startOffset() > range.toOffset() && entry.epoch() > epoch)
+                .forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
     }
 
     public void clear() {

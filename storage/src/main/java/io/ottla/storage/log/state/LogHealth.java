@@ -3,9 +3,11 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.Rebuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How far a log can be trusted, and which of its offsets are damaged or missing. Belongs to the log's thread. The log
@@ -19,6 +21,7 @@ public final class LogHealth {
     private List<OffsetRange> doubtedGaps = List.of();
     private long hiddenEndOffset;
     private boolean isRepairRunning;
+    private Optional<Rebuild> rebuild = Optional.empty();
 
     /** Null for a log without other replicas. */
     private Runnable onChange;
@@ -105,8 +108,22 @@ public final class LogHealth {
         isRepairRunning = runs;
     }
 
-    public void noteRepairedBelow(long offset) {
-        keepDamageWithin(offset, Long.MAX_VALUE);
+    public void noteRepaired(OffsetRange repaired) {
+        List<OffsetRange> kept = new ArrayList<>();
+        for (OffsetRange range : damage) {
+            range.within(new OffsetRange(-1, repaired.fromOffset())).ifPresent(kept::add);
+            range.within(new OffsetRange(repaired.toOffset(), Long.MAX_VALUE)).ifPresent(kept::add);
+        }
+        change(trust, kept);
+    }
+
+    /** The repair that writes many segments again. Until its end, the producers' state may be wrong. */
+    public Optional<Rebuild> rebuild() {
+        return rebuild;
+    }
+
+    public void noteRebuild(Optional<Rebuild> progress) {
+        rebuild = progress;
     }
 
     private boolean add(long fromOffset, long toOffset) {
@@ -148,7 +165,9 @@ public final class LogHealth {
 
     /** Notes that the producers' state was read from the log. Damage that appears later hides nothing from it. */
     public void noteProducersRebuilt() {
-        hiddenEndOffset = Math.max(endOf(damage), endOf(doubtedGaps));
+        hiddenEndOffset = Math.max(
+                Math.max(endOf(damage), endOf(doubtedGaps)),
+                rebuild.map(Rebuild::nextOffset).orElse(0L));
     }
 
     private static long endOf(List<OffsetRange> ranges) {
@@ -157,8 +176,9 @@ public final class LogHealth {
 
     /** The producers' state may lack damaged batches below this offset; 0 if it lacks none. */
     public long hiddenEndOffset() {
-        boolean hides =
-                !doubtedGaps.isEmpty() || (isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset);
+        boolean hides = rebuild.isPresent()
+                || !doubtedGaps.isEmpty()
+                || (isDamaged() && damage.getFirst().fromOffset() < hiddenEndOffset);
         return hides ? hiddenEndOffset : 0;
     }
 
@@ -167,9 +187,9 @@ public final class LogHealth {
         return hiddenEndOffset > 0;
     }
 
-    /** True if the log is damaged, or has a gap in doubt. */
+    /** True if the log is damaged, has a gap in doubt, or is being rebuilt. */
     public boolean mayLackRecords() {
-        return isDamaged() || !doubtedGaps.isEmpty();
+        return isDamaged() || !doubtedGaps.isEmpty() || rebuild.isPresent();
     }
 
     /** Forgets the damage and the doubts outside these offsets. */
@@ -179,6 +199,7 @@ public final class LogHealth {
                 endDoubt(gap);
             }
         }
+        rebuild = rebuild.map(progress -> progress.within(logStartOffset, logEndOffset));
         keepDamageWithin(logStartOffset, logEndOffset);
     }
 

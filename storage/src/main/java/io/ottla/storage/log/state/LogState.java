@@ -95,6 +95,9 @@ public final class LogState {
         this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
         this.health = found.health();
+        health.noteRebuild(files.marks()
+                .rebuild()
+                .map(stored -> stored.within(found.checkpoint().logStartOffset(), found.logEndOffset())));
         health.noteProducersRebuilt();
         this.segmentList = new SegmentListFile(this, files);
         this.markFiles = new MarkFiles(this, files);

@@ -94,6 +94,7 @@ public final class HostedLogs implements LogReporter.Logs {
     private boolean isVerified(Partition partition, PartitionRegistration state, ShardTurn turn) {
         RemovalGuard guard = RemovalGuard.of(state, views.current().image().nodes());
         return partition.log().health().doubtedGaps().isEmpty()
+                && partition.log().health().rebuild().isEmpty()
                 && (!guard.mustVerify(brokerId)
                         || verifierOf(partition, turn).verify(partition, state.partitionEpoch(), turn));
     }

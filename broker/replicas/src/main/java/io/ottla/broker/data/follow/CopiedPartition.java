@@ -19,7 +19,7 @@ final class CopiedPartition {
     private static final long JOINING_MS = 5_000;
 
     private final Partition partition;
-    private final GapPermit permit = new GapPermit();
+    private final GapPermit permit;
 
     /** The position in the last request, or null if the leader was not asked yet. */
     private FetchPosition asked;
@@ -46,9 +46,10 @@ final class CopiedPartition {
     private int failures;
     private boolean hasTriedToSkip;
     private boolean areGapsConfirmed;
-    private boolean awaitsNewCopy;
+    private boolean awaitsRebuild;
 
-    CopiedPartition(Partition partition) {
+    CopiedPartition(Partition partition, GapPermit permit) {
+        this.permit = permit;
         this.partition = partition;
     }
 
@@ -72,7 +73,7 @@ final class CopiedPartition {
 
     /** Returns the log's position for the next request. */
     FetchPosition ask() {
-        awaitsNewCopy = false;
+        awaitsRebuild = false;
         askedBytesMax = fetchBytesMax;
         asked = FetchPosition.of(partition);
         return asked;
@@ -203,8 +204,8 @@ final class CopiedPartition {
         areGapsConfirmed = true;
     }
 
-    void awaitNewCopy() {
-        awaitsNewCopy = true;
+    void awaitRebuild() {
+        awaitsRebuild = true;
     }
 
     void succeeded() {
@@ -218,6 +219,6 @@ final class CopiedPartition {
 
     /** The pause after the last failure. It doubles with each further failure in a row, up to {@code longestMs}. */
     long pauseMs(int longestMs) {
-        return awaitsNewCopy ? STALE_PAUSE_MS : Math.min(BACKOFF.pauseMs(failures), longestMs);
+        return awaitsRebuild ? STALE_PAUSE_MS : Math.min(BACKOFF.pauseMs(failures), longestMs);
     }
 }

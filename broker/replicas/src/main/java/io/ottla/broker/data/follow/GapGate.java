@@ -17,14 +17,19 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Gives each {@link GapPermit} of a shard its facts, and reports the logs that are stale. Owned by the shard. */
 final class GapGate {
-    /** Null until the repairs have started. A stale log waits for that. */
-    private StaleLogs stale;
+    private final Supplier<Optional<StuckFollowers>> repairs;
 
-    void reportTo(StaleLogs listener) {
-        stale = listener;
+    /** @param repairs empty until the repairs have started. A stale log waits for that */
+    GapGate(Supplier<Optional<StuckFollowers>> repairs) {
+        this.repairs = repairs;
+    }
+
+    Optional<StuckFollowers> repairs() {
+        return repairs.get();
     }
 
     /**
@@ -69,10 +74,6 @@ final class GapGate {
         }
     }
 
-    /**
-     * True if the records have a further batch of each producer with an open transaction, so that a marker will follow.
-     * If it is that of a later transaction, the open one's records were all replaced, and their outcome does not matter.
-     */
     private static boolean continuesTransactions(PartitionLog log, ByteBuffer records) {
         Set<Long> open = new HashSet<>();
         log.producers().inTransaction().forEach(producer -> open.add(producer.producerId()));
@@ -80,7 +81,7 @@ final class GapGate {
         try {
             while (!open.isEmpty() && batches.advance()) {
                 RecordBatch batch = LegacyBatch.upgraded(batches.batch());
-                if (batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl())) {
+                if (GapPermit.continuesTransaction(batch)) {
                     open.remove(batch.producerId());
                 }
             }
@@ -110,19 +111,13 @@ final class GapGate {
         // The batches before the gap are written first. They may be recent, or end a transaction.
         if (!one.permit().isValid(config, turn.nowMs()) && !log.hasStaged()) {
             boolean isRecent = !hasMarks && GapPermit.isRecent(log.search().lastTimestamp(), config, turn.nowMs());
-            if (isRecent || !stops(one, turn)) {
+            if (isRecent) {
                 one.permit().grant(sentMs);
+            } else if (repairs().isPresent()) {
+                repairs().get().stale(one.partition(), turn);
+                one.awaitRebuild();
             }
         }
         return one.permit().isValid(config, turn.nowMs());
-    }
-
-    /** Reports a stale log. Returns false if it cannot be copied anew, and has to go on. */
-    private boolean stops(CopiedPartition one, ShardTurn turn) {
-        if (stale != null && stale.copyAnew(one.partition(), turn)) {
-            one.awaitNewCopy();
-            return true;
-        }
-        return stale == null;
     }
 }

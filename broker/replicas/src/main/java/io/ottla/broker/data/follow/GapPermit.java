@@ -1,6 +1,7 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.storage.compaction.CompactionConfig;
+import io.ottla.wire.batch.RecordBatch;
 
 /**
  * Decides whether a follower may copy past offsets that its leader's compaction has emptied. Such a gap may have held
@@ -18,7 +19,7 @@ import io.ottla.storage.compaction.CompactionConfig;
  * Each time counts only half, which leaves room for clocks that differ. All are times of day, since a steady clock
  * stands still while the process is frozen. Pure; an instance serves one leader epoch.
  */
-final class GapPermit {
+public final class GapPermit {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     /** The clocks of producers and brokers may differ by this much, however short the topic's retention is. */
@@ -34,7 +35,7 @@ final class GapPermit {
      * Ends the permit if the leader has removed more than the follower can do without. A compaction that began before
      * the follower's first fetch keeps nothing for it.
      */
-    void noteRemoved(long leaderRemovedOffset, long ownCleanedOffset) {
+    public void noteRemoved(long leaderRemovedOffset, long ownCleanedOffset) {
         if (leaderRemovedOffset > Math.max(removedOffset, ownCleanedOffset)) {
             renewedMs = NEVER;
         }
@@ -42,18 +43,26 @@ final class GapPermit {
     }
 
     /** Notes the answer to a fetch that the follower sent at {@code sentMs}, while it was out of sync. */
-    void answered(boolean isLogEmpty, CompactionConfig config, long sentMs, long nowMs) {
+    public void answered(boolean isLogEmpty, CompactionConfig config, long sentMs, long nowMs) {
         if (isLogEmpty || isValid(config, nowMs)) {
             grant(sentMs);
         }
     }
 
-    void grant(long sentMs) {
+    public void grant(long sentMs) {
         renewedMs = sentMs;
     }
 
-    boolean isValid(CompactionConfig config, long nowMs) {
+    public boolean isValid(CompactionConfig config, long nowMs) {
         return renewedMs != NEVER && Math.abs(nowMs - renewedMs) < config.holdMs() / 2;
+    }
+
+    /**
+     * True if a marker will follow for the open transaction of this batch's producer. If it is that of a later transaction,
+     * the open one's records were all replaced, and their outcome does not matter.
+     */
+    public static boolean continuesTransaction(RecordBatch batch) {
+        return batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl());
     }
 
     /** True if no tombstone after a record with this timestamp can have expired. One far in the future proves nothing. */

@@ -40,8 +40,8 @@ final class LeaderCopy {
     }
 
     /** Begins to copy a partition, or to copy it in a new leader epoch. */
-    void add(Partition partition, ShardTurn turn) {
-        CopiedPartition one = new CopiedPartition(partition);
+    void add(Partition partition, GapPermit permit, ShardTurn turn) {
+        CopiedPartition one = new CopiedPartition(partition, permit);
         fetcherOf(one, turn).add(one, turn);
     }
 

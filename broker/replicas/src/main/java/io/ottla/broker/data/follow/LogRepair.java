@@ -168,8 +168,9 @@ final class LogRepair {
     private void noteUnknownEpochs(CopiedPartition one, ShardTurn turn) {
         PartitionLog log = one.partition().log();
         EpochEndOffset known = log.endOffsetForEpoch(one.askedEpoch());
-        if (known.isDefined()) {
+        if (known.isDefined() && known.endOffset() < log.logEndOffset()) {
             failures.damaged(one.partition(), known.endOffset(), log.logEndOffset(), turn);
+            gaps.repairs().ifPresent(repairs -> repairs.damagedTail(one.partition(), known.endOffset(), turn));
         }
     }
 
@@ -187,7 +188,13 @@ final class LogRepair {
     private void cutAt(CopiedPartition one, long end, ShardTurn turn, Ended then) {
         PartitionLog log = one.partition().log();
         if (end < log.logEndOffset()) {
-            cuts.cut(one.partition(), end, CutFile.Reason.DIVERGED, turn, then);
+            cuts.cut(one.partition(), end, CutFile.Reason.DIVERGED, turn, fault -> {
+                if (fault.equals(Optional.of(Fault.Plain.CUT_FAILED))
+                        && log.health().isDamaged()) {
+                    gaps.repairs().ifPresent(repairs -> repairs.damagedTail(one.partition(), end, turn));
+                }
+                then.ended(fault);
+            });
             return;
         }
         // This forgets an epoch in which this broker led but appended nothing. The leader may never have heard of it.

@@ -4,6 +4,7 @@ import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.peer.Outcome;
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.PrivateTags;
@@ -16,6 +17,7 @@ import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchRequest.FetchPartition;
 import io.ottla.wire.message.FetchRequest.FetchTopic;
+import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,12 +25,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Fetches committed records for a repair. The requests are a consumer's: any replica answers them, also one on Kafka,
- * and the leader does not take their offsets for the end of a follower's log.
+ * Fetches committed records for a repair.
+ *
+ * @param bytesMax the size of a follower's fetch for one partition
  */
-public record RangeReads(Partitions partitions, LeaderCalls calls) {
+public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax) {
     /** The worst case, for a replica that does not tell. */
-    private static final CompactionMarks UNKNOWN = new CompactionMarks(Long.MAX_VALUE, 0);
+    public static final CompactionMarks UNKNOWN = new CompactionMarks(Long.MAX_VALUE, 0);
 
     /** A replica's answer. */
     public sealed interface Answer {}
@@ -39,6 +42,10 @@ public record RangeReads(Partitions partitions, LeaderCalls calls) {
     public enum Unsent implements Answer {
         /** The replica is down, behind, or damaged there too. */
         UNAVAILABLE,
+        /** It has sent no records and no error, as a leader does that throttles its follower. */
+        WITHHELD,
+        /** Its log begins after the offset, or ends before it. */
+        OUT_OF_RANGE,
         /** It runs Kafka or an earlier release, and this broker may not read the topic. */
         FORBIDDEN
     }
@@ -48,29 +55,55 @@ public record RangeReads(Partitions partitions, LeaderCalls calls) {
                 && request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateTags.REPAIR);
     }
 
-    /** Fetches once. Called on the partition's shard, and so is {@code then}. */
+    /**
+     * Fetches once, as a consumer. Any replica answers that, also one on Kafka. Called on the partition's shard, and so is
+     * {@code then}.
+     */
     public void read(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Answer> then) {
+        FetchRequest request = requestFor(partition, offset, maxBytes)
+                .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
+        calls.send(replicaId, request, onShard(partition, offset, then));
+    }
+
+    /** Fetches once from the leader, which takes the offset for this follower's end, and keeps the tombstones after it. */
+    public void readAsFollower(Partition partition, long offset, int maxBytes, Consumer<Answer> then) {
+        FetchRequest request = requestFor(partition, offset, maxBytes);
+        request.topics()
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .logStartOffset(partition.log().firstStoredOffset());
+        calls.fetch(partition.leadership().leaderId(), request, onShard(partition, offset, then));
+    }
+
+    private static FetchRequest requestFor(Partition partition, long offset, int maxBytes) {
         FetchPartition wanted = new FetchPartition()
                 .partition(partition.name().partition())
                 .currentLeaderEpoch(partition.leadership().epoch())
                 .fetchOffset(offset)
                 .partitionMaxBytes(maxBytes);
-        FetchRequest request = new FetchRequest()
+        return new FetchRequest()
                 .maxBytes(maxBytes)
-                .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))))
-                .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
+                .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
+    }
+
+    private Consumer<Outcome<FetchResponse>> onShard(Partition partition, long offset, Consumer<Answer> then) {
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
-        calls.send(
-                replicaId,
-                request,
-                outcome -> answers.tell(turn -> then.accept(TrialReads.dataIn(outcome)
-                        .map(data -> answerIn(data, offset))
-                        .orElse(Unsent.UNAVAILABLE))));
+        return outcome -> answers.tell(turn -> then.accept(
+                TrialReads.dataIn(outcome).map(data -> answerIn(data, offset)).orElse(Unsent.UNAVAILABLE)));
     }
 
     private static Answer answerIn(PartitionData data, long offset) {
         if (data.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
             return Unsent.FORBIDDEN;
+        }
+        if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
+            return Unsent.OUT_OF_RANGE;
+        }
+        boolean isEmpty =
+                !(data.records() instanceof BufferRecords some && some.buffer().hasRemaining());
+        if (isEmpty && data.errorCode() == ErrorCode.NONE.code() && offset < data.highWatermark()) {
+            return Unsent.WITHHELD;
         }
         List<RecordBatch> batches = data.records() instanceof BufferRecords sent
                 ? soundIn(sent.buffer(), offset, data.highWatermark())
@@ -86,9 +119,9 @@ public record RangeReads(Partitions partitions, LeaderCalls calls) {
             for (BatchCursor cursor = new BatchCursor(records); cursor.advance(); ) {
                 RecordBatch batch = RecordBatch.at(
                         LegacyBatch.upgraded(cursor.batch()).bytes().slice(), 0);
-                if (!batches.isEmpty() && batch.baseOffset() < batches.getLast().nextOffset()) {
-                    // The CRC does not cover the offset, so either of the two may be wrong.
-                    batches.removeLast();
+                // The CRC does not cover the offset, so either of two overlapping batches may be wrong.
+                if (cursor.remaining() >= Long.BYTES
+                        && records.getLong(records.limit() - cursor.remaining()) < batch.nextOffset()) {
                     break;
                 }
                 if (!batch.isCrcValid() || batch.nextOffset() <= offset || batch.nextOffset() > highWatermark) {

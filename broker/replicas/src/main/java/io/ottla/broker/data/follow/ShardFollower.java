@@ -4,7 +4,6 @@ import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
-import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CutFile;
@@ -13,7 +12,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +27,8 @@ public final class ShardFollower implements PartitionWatcher {
     private final CopyThrottle throttle;
     private final Optional<RemoteRecords> remote;
 
-    private final GapGate gaps = new GapGate();
+    private Optional<StuckFollowers> repairs = Optional.empty();
+    private final GapGate gaps = new GapGate(() -> repairs);
     private final Map<Integer, LeaderCopy> copies = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
     private final Set<TopicPartition> held = new HashSet<>();
@@ -65,6 +64,10 @@ public final class ShardFollower implements PartitionWatcher {
 
     @Override
     public void led(Partition partition, ShardTurn turn) {
+        follow(partition, new GapPermit(), turn);
+    }
+
+    private void follow(Partition partition, GapPermit permit, ShardTurn turn) {
         kept.watch(partition, turn);
         Followed now = Followed.of(partition);
         if (now.equals(followed.get(partition.name()))) {
@@ -73,7 +76,7 @@ public final class ShardFollower implements PartitionWatcher {
         stopCopying(partition.name());
         if (!partition.leadership().leads() && now.leader() >= 0 && !held.contains(partition.name())) {
             followed.put(partition.name(), now);
-            copies.computeIfAbsent(now.leader(), this::newCopy).add(partition, turn);
+            copies.computeIfAbsent(now.leader(), this::newCopy).add(partition, permit, turn);
         }
         if (partition.leadership().leads()
                 && partition.log().cuts().gaps().unfinishedSource().isPresent()) {
@@ -113,7 +116,10 @@ public final class ShardFollower implements PartitionWatcher {
                         + " Save their folders of this partition now, since a repair or a move deletes those values",
                 partition,
                 partition.log().logEndOffset());
-        table.failures().guarded(partition, turn, partition.log().cuts()::giveUpCopy);
+        table.failures().guarded(partition, turn, () -> {
+            partition.log().rebuilds().stopFetching();
+            partition.log().cuts().giveUpCopy();
+        });
     }
 
     private LeaderCopy newCopy(int leader) {
@@ -157,15 +163,24 @@ public final class ShardFollower implements PartitionWatcher {
 
     /** Tells the leader the log's end again. It takes the offset of a {@linkplain TrialReads trial read} for that end. */
     public void repeatPosition(Partition partition, ShardTurn turn) {
+        resume(partition, new GapPermit(), turn);
+    }
+
+    /** Fetches from the log's end at once. A rebuild passes on the permit that it has earned from the same leader. */
+    public void resume(Partition partition, GapPermit permit, ShardTurn turn) {
         if (table.online(partition.name()) == partition) {
             stopCopying(partition.name());
-            led(partition, turn);
+            follow(partition, permit, turn);
         }
     }
 
-    /** Names the listener for logs that stop at a gap in their leader's log. It is called in the middle of a copy. */
-    public void onStale(StaleLogs listener) {
-        gaps.reportTo(listener);
+    /** Counts bytes that a rebuild has copied against the throttle of replication, and returns its pause in milliseconds. */
+    public long throttle(Partition partition, int bytes, ShardTurn turn) {
+        return throttle.pauseMs(partition.name(), bytes, turn.nowMs());
+    }
+
+    public void reportTo(StuckFollowers listener) {
+        repairs = Optional.of(listener);
     }
 
     /** Copies a partition again after {@link #hold}. */
@@ -175,33 +190,18 @@ public final class ShardFollower implements PartitionWatcher {
         }
     }
 
-    /**
-     * Cuts the log of a held partition before its damage, or whole if it is stale. The removed records stay in files.
-     *
-     * @param then gets false if the log was not cut. For example, the replica is still in sync, its leader has changed meanwhile, or the disk is full
-     */
-    public void cutForRepair(Partition partition, ShardTurn turn, Consumer<Boolean> then) {
-        if (!held.contains(partition.name()) || partition.leadership().inSync()) {
-            then.accept(false);
-            return;
+    /** Truncates the damaged tail of a held partition that is out of sync. The removed records stay in files. */
+    public void truncateTail(Partition partition, long offset, ShardTurn turn, Runnable then) {
+        if (held.contains(partition.name())
+                && !partition.leadership().inSync()
+                && offset < partition.log().logEndOffset()) {
+            cuts.cut(partition, offset, CutFile.Reason.REPAIR, turn, fault -> then.run());
+        } else {
+            then.run();
         }
-        long offset = partition.log().cuts().repairOffset();
-        cuts.cut(partition, offset, CutFile.Reason.REPAIR, turn, fault -> then.accept(fault.isEmpty()));
     }
 
     KeptRecords kept() {
         return kept;
-    }
-
-    /** Asks the leader if a cut file's committed epoch ends late enough. Calls {@code then} with false if it gives no answer. */
-    public void askIfLeaderHas(Partition partition, CutFile file, Consumer<Boolean> then) {
-        Leadership led = partition.leadership();
-        leaders.endOfEpoch(
-                led.leaderId(),
-                partition.name(),
-                led.epoch(),
-                file.committedEpoch(),
-                (outcome, turn) -> then.accept(
-                        outcome instanceof Outcome.Answered<Long> end && end.response() >= file.highWatermark()));
     }
 }

@@ -84,7 +84,7 @@ public record TrialReads(
 
     /** The reads of repairs, on the same connections. */
     public RangeReads ranges() {
-        return new RangeReads(partitions, calls());
+        return new RangeReads(partitions, calls(), settings.partitionMaxBytes());
     }
 
     private LeaderCalls calls() {

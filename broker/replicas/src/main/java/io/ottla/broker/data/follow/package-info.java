@@ -25,7 +25,7 @@
  * {@code Fault}, and the partition sits out that fault's pause.
  *
  * <p>A compacted log stops at a gap that may have held a tombstone or a marker ({@code GapPermit}). It is then stale, and
- * {@code data.repair} copies it anew. A log that has passed a gap depends on the records that replaced those in it. Until
+ * {@code data.repair} rebuilds it. A log that has passed a gap depends on the records that replaced those in it. Until
  * it has them, it asks each new leader for them before its first fetch ({@code LogRepair.checkGaps}).
  */
 package io.ottla.broker.data.follow;

@@ -70,7 +70,7 @@ public final class ColdReadGate {
             markEndOf(damage.get(), partition, turn);
         }
         long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
-        if (!isForLeader && partition.log().health().isInDoubtedGap(startOffset)) {
+        if (!isForLeader && isInDoubt(partition, startOffset)) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
@@ -90,13 +90,26 @@ public final class ColdReadGate {
         return null;
     }
 
+    private static boolean isInDoubt(Partition partition, long offset) {
+        PartitionLog log = partition.log();
+        return log.health().isInDoubtedGap(offset)
+                || (log.health().rebuild().isPresent()
+                        && partition.leadership().replicated()
+                        && log.rebuilds()
+                                .lackedTombstones()
+                                .filter(range -> range.contains(offset))
+                                .isPresent());
+    }
+
     /**
      * Appends an empty batch after skipped damage at the log's end. A follower passes a gap only by the batch after it,
      * and the topic may be idle, or wait for that follower. A mirror must keep the offsets of its source.
      */
     public void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
         long endOffset = leader.log().stagedEndOffset();
-        if (damage.toOffset() < endOffset || leader.settings().isReadOnly()) {
+        if (table.online(leader.name()) != leader
+                || damage.toOffset() < endOffset
+                || leader.settings().isReadOnly()) {
 
             return;
         }

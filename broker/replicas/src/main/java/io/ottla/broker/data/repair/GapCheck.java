@@ -1,8 +1,12 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
@@ -10,6 +14,7 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +31,11 @@ final class GapCheck {
     private static final Logger LOG = LoggerFactory.getLogger(GapCheck.class);
 
     private final Partition partition;
-    private final RepairTools tools;
+    private final ClusterViews views;
+    private final PartitionTable table;
+    private final ShardFollower follower;
+    private final TrialReads reads;
+    private final RepairNews news;
     private final ShardTurn turn;
     private final long beganMs;
 
@@ -50,25 +59,31 @@ final class GapCheck {
         }
     }
 
-    GapCheck(Partition partition, RepairTools tools, ShardTurn turn) {
+    GapCheck(
+            Partition partition,
+            PartitionService service,
+            ShardFollower follower,
+            TrialReads reads,
+            RepairNews news,
+            ShardTurn turn) {
         this.partition = partition;
-        this.tools = tools;
+        this.views = service.views();
+        this.table = service.partitions().tableOf(partition.name());
+        this.follower = follower;
+        this.reads = reads;
+        this.news = news;
         this.turn = turn;
         this.beganMs = turn.steadyMs();
     }
 
-    boolean isOpen() {
-        return !partition.log().health().doubtedGaps().isEmpty();
-    }
-
     void step() {
-        ClusterView view = tools.service().views().current();
-        PartitionRegistration known = view.image()
-                .topics()
-                .partition(partition.topicId(), partition.name().partition());
-        if (!isOpen() || !view.hosts(known) || partition.leadership().leaderId() < 0) {
+        Optional<Peers> peers = Peers.of(views, partition);
+        if (partition.log().health().doubtedGaps().isEmpty()
+                || peers.isEmpty()
+                || partition.leadership().leaderId() < 0) {
             return;
         }
+        PartitionRegistration known = peers.get().known();
         PartitionLog log = partition.log();
         OffsetRange gap = log.health().doubtedGaps().getFirst();
         if (question == null
@@ -77,7 +92,7 @@ final class GapCheck {
             question = new Question(gap, partition.leadership().epoch());
         }
         boolean leads = partition.leadership().leads();
-        List<Integer> silent = witnesses(view, known).stream()
+        List<Integer> silent = witnesses(peers.get().view(), known).stream()
                 .filter(id -> !question.lacking.contains(id))
                 .toList();
         boolean isLate = leads && turn.steadyMs() - beganMs >= PATIENCE_MS;
@@ -85,7 +100,7 @@ final class GapCheck {
                 && (question.isShared || partition.settings().acceptsLoss())
                 && silent.stream().noneMatch(known.isr()::contains);
         if (silent.isEmpty() || mayGiveUp) {
-            tools.news().gapAccepted(partition, gap, turn);
+            news.gapAccepted(partition, gap, turn);
             log.health().endDoubt(gap);
             turn.timers().at(turn.nowMs(), nowMs -> step());
             return;
@@ -121,22 +136,22 @@ final class GapCheck {
 
     private void ask(Question about, int replicaId, long offset) {
         if (about.asked.add(replicaId)) {
-            tools.reads().read(partition, replicaId, offset, answer -> {
+            reads.read(partition, replicaId, offset, answer -> {
                 about.asked.remove(replicaId);
-                tools.follower().repeatPosition(partition, turn);
+                follower.repeatPosition(partition, turn);
                 answer.ifPresent(delivered -> answered(about, replicaId, delivered));
             });
         }
     }
 
     private void answered(Question about, int replicaId, TrialReads.Delivered answer) {
-        if (tools.table().online(partition.name()) != partition
+        if (table.online(partition.name()) != partition
                 || !partition.log().health().doubtedGaps().contains(about.gap)) {
             return;
         }
         boolean hasBatch = answer.firstOffset() != Long.MAX_VALUE;
         if (answer.firstOffset() < about.gap.toOffset()) {
-            tools.failures().lost(partition, about.gap, replicaId, turn);
+            table.failures().lost(partition, about.gap, replicaId, turn);
             partition.log().health().endDoubt(about.gap);
         } else if (hasBatch || partition.leadership().leads()) {
             // A leader that throttles its follower sends no batch either.

@@ -125,17 +125,17 @@ final class Holes {
                 + " runs, but does not tell whether it has the records. Bring its replica online, or stop that broker";
     }
 
-    /**
-     * Asks the running replicas now, and gives up the parts of the holes that lie in {@code wanted}.
-     *
-     * @param absent the replicas whose brokers are down
-     */
-    void giveUp(List<OffsetRange> wanted, List<Integer> others, List<Integer> absent, Consumer<HoleReport> then) {
+    /** Asks the running replicas now, and gives up the parts of the holes that lie in {@code wanted}. */
+    void giveUp(List<OffsetRange> wanted, Peers peers, Consumer<HoleReport> then) {
         LogHealth health = partition.log().health();
-        List<OffsetRange> unreadable = Stream.concat(health.damage().stream(), health.doubtedGaps().stream())
+        List<OffsetRange> unreadable = Stream.of(
+                        health.damage().stream(),
+                        health.doubtedGaps().stream(),
+                        partition.log().rebuilds().lackedTombstones().stream())
+                .flatMap(ranges -> ranges)
                 .sorted(Comparator.comparingLong(OffsetRange::fromOffset))
                 .toList();
-        new HoleSurvey(partition, reads, others, unreadable, result -> {
+        new HoleSurvey(partition, reads, peers.running(), unreadable, result -> {
                     if (result.silentId().isPresent()) {
                         then.accept(
                                 HoleReport.refused(silenceOf(result.silentId().getAsInt()), true));
@@ -145,7 +145,7 @@ final class Holes {
                             .flatMap(hole -> wanted.stream().flatMap(range -> range.within(hole).stream()))
                             .toList();
                     chosen.forEach(this::accept);
-                    then.accept(new HoleReport(Optional.empty(), unreadable, result.holes(), chosen, absent));
+                    then.accept(new HoleReport(Optional.empty(), unreadable, result.holes(), chosen, peers.absent()));
                 })
                 .run();
     }

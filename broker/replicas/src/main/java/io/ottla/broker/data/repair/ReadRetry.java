@@ -1,5 +1,6 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.state.LogHealth;
@@ -13,12 +14,14 @@ final class ReadRetry {
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Partition partition;
-    private final RepairTools tools;
+    private final ColdReadGate gate;
+    private final RepairNews news;
     private long dueMs = Long.MIN_VALUE;
 
-    ReadRetry(Partition partition, RepairTools tools) {
+    ReadRetry(Partition partition, ColdReadGate gate, RepairNews news) {
         this.partition = partition;
-        this.tools = tools;
+        this.gate = gate;
+        this.news = news;
     }
 
     void step(ShardTurn turn) {
@@ -27,10 +30,10 @@ final class ReadRetry {
             return;
         }
         dueMs = Long.MAX_VALUE;
-        tools.coldReads().retry(partition, PIECE_BYTES, (isReadable, later) -> {
+        gate.retry(partition, PIECE_BYTES, (isReadable, later) -> {
             dueMs = later.steadyMs() + (isReadable ? 0 : PAUSE_MS);
             if (isReadable && !health.isDamaged()) {
-                tools.news().readableAgain(partition, later);
+                news.readableAgain(partition, later);
             }
             step(later);
         });

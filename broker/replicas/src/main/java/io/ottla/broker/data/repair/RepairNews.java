@@ -2,8 +2,6 @@ package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionWrites;
-import io.ottla.broker.data.repair.Absence.Stage;
-import io.ottla.broker.data.repair.Situation.Damage;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
@@ -37,47 +35,39 @@ final class RepairNews {
         return latest.stream();
     }
 
-    /** @param checkedOffset the first offset that no leader has delivered */
-    void moved(Partition partition, Stage before, Absence absence, Damage damage, long checkedOffset, ShardTurn turn) {
-        Stage after = absence.stage();
-        if (after == Stage.LEAVING && warnings.admits(turn)) {
-            String reason = absence.isForRoom() ? whyUnwritable(partition) : reasonOf(damage);
+    void moved(Partition partition, Presence before, Presence after, ShardTurn turn) {
+        if (before instanceof Presence.Holding && after instanceof Presence.Leaving leaving && warnings.admits(turn)) {
             LOG.warn(
                     "The replica of {} in {} steps aside for the others: {}",
                     partition,
                     partition.log().folder().getParent(),
-                    reason);
-        } else if (before == Stage.RETURNING && absence.isForRoom() && notes.admits(turn)) {
+                    wordsFor(leaving.reason(), partition));
+        } else if (before.equals(new Presence.Returning(Presence.Reason.WRITES))
+                && !after.equals(before)
+                && notes.admits(turn)) {
             LOG.info("The replica of {} is back, and catches up as soon as its disk allows", partition);
-        } else if (after == Stage.RETURNING && before == Stage.CHECKING && warnings.admits(turn)) {
-            LOG.warn(
-                    "The repair of {} is tried again later: no other replica has delivered offset {} yet",
-                    partition,
-                    checkedOffset);
-        } else if (after == Stage.RETURNING
-                && before == Stage.LEAVING
-                && !absence.isForRoom()
-                && partition.log().health().isDamaged()
-                && warnings.admits(turn)) {
-            LOG.warn(
-                    "The replica of {} follows with its damage for now. `ottla status` shows how its repair stands",
-                    partition);
         }
     }
 
-    private String whyUnwritable(Partition partition) {
-        return writes.isTooSlow(partition)
-                ? "its disk takes seconds for each write. Check the device and its load"
-                : "its disk takes no more records";
+    private String wordsFor(Presence.Reason reason, Partition partition) {
+        return switch (reason) {
+            case WRITES ->
+                writes.isTooSlow(partition)
+                        ? "its disk takes seconds for each write. Check the device and its load"
+                        : "its disk takes no more records";
+            case READS, TRUNCATION ->
+                partition.log().health().mayLackRecords()
+                        ? "its log is damaged"
+                        : "it cannot read its records in tiered storage";
+        };
     }
 
-    private static String reasonOf(Damage damage) {
-        return switch (damage) {
-            case REPAIRABLE, DEFERRED -> "its log is damaged";
-            case STALE -> "its log is stale, since the leader may have removed tombstones or markers that it lacks";
-            // A sound log with room has only this reason to leave.
-            case NONE -> "it cannot read its records in tiered storage";
-        };
+    void stale(Partition partition, ShardTurn turn) {
+        if (warnings.admits(turn)) {
+            LOG.warn(
+                    "The replica of {} is copied again: its log is stale, since the leader may have removed tombstones or markers that it lacks",
+                    partition);
+        }
     }
 
     void gapAccepted(Partition partition, OffsetRange gap, ShardTurn turn) {
@@ -104,26 +94,9 @@ final class RepairNews {
         }
     }
 
-    void needsCopy(Partition partition, String reason, ShardTurn turn) {
+    void truncates(Partition partition, long offset, ShardTurn turn) {
         if (notes.admits(turn)) {
-            LOG.info("The repair of {} needs more than the damaged records: {}", partition, reason);
-        }
-    }
-
-    void cut(Partition partition, ShardTurn turn) {
-        if (notes.admits(turn)) {
-            LOG.info(
-                    "Repairing {}: its records from offset {} on are copied from the leader again",
-                    partition,
-                    partition.log().logEndOffset());
-        }
-    }
-
-    void droppedOld(Partition partition, ShardTurn turn) {
-        if (notes.admits(turn)) {
-            LOG.info(
-                    "Deleting the old files of {} before its copy is complete: the disk has no room for both",
-                    partition);
+            LOG.info("Repairing {}: its records from offset {} on are copied from the leader again", partition, offset);
         }
     }
 

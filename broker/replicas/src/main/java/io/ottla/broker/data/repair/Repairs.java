@@ -41,8 +41,7 @@ public final class Repairs {
         for (Shard shard : service.partitions().shards()) {
             PartitionTable table = service.partitions().tableOf(shard);
             RepairNews news = new RepairNews(repaired, table.writes());
-            RepairTools tools = new RepairTools(service, table, copied.on(shard), reads, news);
-            ShardRepairs repairs = new ShardRepairs(table, tools);
+            ShardRepairs repairs = new ShardRepairs(service, table, copied.on(shard), reads, news);
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);
         }

@@ -14,9 +14,9 @@ public record ReplicaStatus(TopicPartition partition, State state, long sinceMs,
     public enum State {
         /** Leads or follows with its damage, until that is repaired. */
         DAMAGED,
-        /** May have missed tombstones, and follows no further until its log is cut for a new copy. */
+        /** May have missed tombstones, and follows no further. Its rebuild waits for the leader, or for room. */
         STALE,
-        /** Is out of sync while its log is checked against the leader, cut or copied. */
+        /** Is out of sync while its log is rebuilt, or its damaged tail is copied again. */
         REPAIRING,
         /** Is out of sync because its disk takes no records. */
         FULL,

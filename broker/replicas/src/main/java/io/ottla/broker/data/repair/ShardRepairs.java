@@ -1,5 +1,9 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.follow.ShardFollower;
+import io.ottla.broker.data.follow.StuckFollowers;
+import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
@@ -17,48 +21,52 @@ import java.util.stream.Stream;
  * Finds the replicas of a shard that are in trouble, and steps them at intervals. While there are none, no timer runs.
  * Owned by the shard.
  */
-final class ShardRepairs implements PartitionWatcher {
+final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     private static final long STEP_EVERY_MS = 250;
 
-    /** Each repair reads from a leader, and takes room for a second copy. */
-    private static final int REPAIRS_AT_A_TIME = 8;
-
+    private final PartitionService service;
     private final PartitionTable table;
-    private final RepairTools tools;
+    private final ShardFollower follower;
+    private final TrialReads reads;
+    private final RepairNews news;
     private final Map<TopicPartition, TroubledReplica> troubled = new LinkedHashMap<>();
     private Consumer<Partition> onNoRoom;
     private boolean isStepDue;
     private volatile boolean isStopped;
     private volatile List<ReplicaStatus> statuses = List.of();
 
-    ShardRepairs(PartitionTable table, RepairTools tools) {
+    ShardRepairs(
+            PartitionService service, PartitionTable table, ShardFollower follower, TrialReads reads, RepairNews news) {
+        this.service = service;
         this.table = table;
-        this.tools = tools;
+        this.follower = follower;
+        this.reads = reads;
+        this.news = news;
     }
 
     void start(ShardTurn turn) {
         onNoRoom = partition ->
-                watch(partition, turn).note(new Trouble.Refusing(partition.log().logEndOffset(), turn.steadyMs()));
+                watch(partition, turn).machine().refused(partition.log().logEndOffset(), turn.steadyMs());
         table.failures().onDamage(this::watch);
         table.failures()
                 .onLackOfRemoteRecords(
-                        (partition, now) -> watch(partition, now).note(new Trouble.LackingRemote(now.steadyMs())));
+                        (partition, now) -> watch(partition, now).machine().lackedRemote(now.steadyMs()));
         table.writes()
-                .onTooSlow((partition, now) -> watch(partition, now).note(new Trouble.WaitingForDisk(now.steadyMs())));
-        tools.follower().onStale(this::copyAnew);
+                .onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
+        follower.reportTo(this);
         table.watch(this, turn);
     }
 
-    private boolean copyAnew(Partition partition, ShardTurn turn) {
-        boolean canStepAside =
-                TroubledReplica.takesReports(tools.service().views().current());
-        if (canStepAside) {
-            watch(partition, turn)
-                    .note(new Trouble.Stale(
-                            partition.log().logEndOffset(),
-                            partition.leadership().epoch()));
-        }
-        return canStepAside;
+    @Override
+    public void stale(Partition partition, ShardTurn turn) {
+        watch(partition, turn).stale();
+    }
+
+    @Override
+    public void damagedTail(Partition partition, long offset, ShardTurn turn) {
+        watch(partition, turn)
+                .machine()
+                .stuckAtTail(offset, partition.leadership().epoch());
     }
 
     /** See {@link Repairs#giveUp}. Safe from any thread. */
@@ -94,11 +102,8 @@ final class ShardRepairs implements PartitionWatcher {
     @Override
     public void led(Partition partition, ShardTurn turn) {
         partition.onNoRoom(onNoRoom);
-        if (troubled.containsKey(partition.name())
-                || partition.log().health().isDamaged()
-                || !partition.log().health().doubtedGaps().isEmpty()
-                || partition.log().cuts().awaitsRepair()) {
-            watch(partition, turn).led();
+        if (TroubledReplica.flawOf(partition.log()) != Situation.Flaw.NONE) {
+            watch(partition, turn);
         }
     }
 
@@ -109,7 +114,11 @@ final class ShardRepairs implements PartitionWatcher {
 
     private TroubledReplica watch(Partition partition, ShardTurn turn) {
         stepLater(turn);
-        return troubled.computeIfAbsent(partition.name(), name -> new TroubledReplica(partition, tools, turn));
+        Optional.ofNullable(troubled.get(partition.name()))
+                .filter(TroubledReplica::isOver)
+                .ifPresent(one -> gone(partition.name()));
+        return troubled.computeIfAbsent(
+                partition.name(), name -> new TroubledReplica(partition, service, follower, reads, news, turn));
     }
 
     private void stepLater(ShardTurn turn) {
@@ -131,18 +140,9 @@ final class ShardRepairs implements PartitionWatcher {
         if (!troubled.isEmpty()) {
             stepLater(turn);
         }
-        long running =
-                troubled.values().stream().filter(TroubledReplica::isRepairing).count();
-        for (TroubledReplica one : List.copyOf(troubled.values())) {
-            // A step that fails may take a whole data folder offline.
-            if (isOnline(one)) {
-                running -= one.isRepairing() ? 1 : 0;
-                one.step(running < REPAIRS_AT_A_TIME);
-                running += one.isRepairing() ? 1 : 0;
-            }
-        }
+        List.copyOf(troubled.values()).forEach(TroubledReplica::step);
         statuses = Stream.concat(
-                        tools.news().latestRepairs(), troubled.values().stream().flatMap(one -> one.status().stream()))
+                        news.latestRepairs(), troubled.values().stream().flatMap(one -> one.status().stream()))
                 .toList();
     }
 

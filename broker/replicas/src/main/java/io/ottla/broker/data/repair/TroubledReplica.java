@@ -1,333 +1,254 @@
 package io.ottla.broker.data.repair;
 
-import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.follow.ShardFollower;
+import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.repair.Absence.Stage;
-import io.ottla.broker.data.repair.ReplicaStatus.State;
-import io.ottla.broker.data.repair.Situation.Damage;
-import io.ottla.broker.data.repair.Situation.Room;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.repair.Situation.Flaw;
+import io.ottla.broker.data.repair.TroubleMachine.Action;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
-import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
-import java.util.LinkedHashMap;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
+/** Gives a {@link TroubleMachine} the facts about its replica, and carries out its actions. Owned by a shard. */
 final class TroubledReplica {
-    /** A damaged leader keeps the lead this long while its repair is under way. Only the readers of the damage wait. */
-    private static final long LEAD_MS = 5_000;
-
-    /** The same, if producers would have to wait for its return to the in-sync replicas. */
-    private static final long NEEDED_LEAD_MS = 60_000;
-
     private final Partition partition;
-    private final RepairTools tools;
+    private final PartitionService service;
+    private final PartitionTable table;
+    private final ShardFollower follower;
+    private final RepairNews news;
     private final ShardTurn turn;
-    private final Absence absence;
-    private final SourceCheck check;
+    private final TroubleMachine machine;
+    private final RepairJob job;
     private final Holes holes;
     private final GapCheck gaps;
     private final ReadRetry retry;
-    private final RepairEnd end;
-    private final CopyRoom copy;
-    private final RangeRepair range;
-
-    /** The latest trouble of each kind, which may be over. */
-    private final Map<Class<? extends Trouble>, Trouble> troubles = new LinkedHashMap<>();
-
-    /** Counts the stages, so that late work of an earlier one is ignored. */
-    private int stages;
-
-    private int reportedEpoch;
-    private boolean isRepairing;
-
-    /** The last time at which the replica was no damaged leader. */
-    private long harmlessMs;
+    private final DamagedTail tail;
 
     private Optional<ReplicaStatus> status = Optional.empty();
+    private long loggedOffset = -1;
+    private boolean isOver;
 
-    TroubledReplica(Partition partition, RepairTools tools, ShardTurn turn) {
+    TroubledReplica(
+            Partition partition,
+            PartitionService service,
+            ShardFollower follower,
+            TrialReads reads,
+            RepairNews news,
+            ShardTurn turn) {
         this.partition = partition;
-        this.tools = tools;
+        this.service = service;
+        this.table = service.partitions().tableOf(partition.name());
+        this.follower = follower;
+        this.news = news;
         this.turn = turn;
-        this.absence = new Absence(turn.steadyMs());
-        this.check = new SourceCheck(partition, tools.reads(), absence);
-        this.holes = new Holes(partition, tools.reads(), tools.coldReads(), turn);
-        this.retry = new ReadRetry(partition, tools);
-        this.gaps = new GapCheck(partition, tools, turn);
-        this.end = new RepairEnd(partition, tools.table(), tools.news());
-        this.copy = new CopyRoom(partition, tools, turn);
-        this.range = new RangeRepair(partition, tools, holes, turn);
-        this.harmlessMs = turn.steadyMs();
-        // Damage needs no report, since the log is asked for it each time.
-        note(new Trouble.Damaged());
+        this.machine = new TroubleMachine(turn.steadyMs());
+        this.holes = new Holes(partition, reads, table.coldReads(), turn);
+        this.gaps = new GapCheck(partition, service, follower, reads, news, turn);
+        this.retry = new ReadRetry(partition, table.coldReads(), news);
+        this.tail = new DamagedTail(partition, service, follower, news, turn);
+        BooleanSupplier isStale = () -> machine.isStaleIn(partition.leadership().epoch());
+        this.job = new RepairJob(
+                partition,
+                service,
+                turn,
+                () -> new RepairAttempt.Sources(
+                        new RangeSource(partition, service.views(), reads.ranges(), holes),
+                        new RebuildSource(partition, reads.ranges(), follower, turn, isStale)));
     }
 
     Partition partition() {
         return partition;
     }
 
+    /** Takes the events. The next step acts on them. */
+    TroubleMachine machine() {
+        return machine;
+    }
+
     Optional<ReplicaStatus> status() {
         return status;
     }
 
-    /** True from leaving for a repair until the return. */
-    boolean isRepairing() {
-        return isRepairing;
-    }
-
+    /** True if the last step has found nothing to watch. */
     boolean isOver() {
-        return absence.isOver(turn.steadyMs())
-                && !gaps.isOpen()
-                && !copy.isCopying()
-                && !range.isOpen()
-                && troubles.keySet().stream().noneMatch(this::has)
-                && !partition.log().cuts().awaitsRepair();
+        return isOver;
     }
 
     void close() {
-        copy.close();
-        range.close();
+        isOver = true;
+        job.close();
     }
 
-    void led() {
-        end.led();
-    }
-
-    void note(Trouble trouble) {
-        troubles.put(trouble.getClass(), trouble);
-    }
-
-    private boolean has(Class<? extends Trouble> kind) {
-        Trouble latest = troubles.get(kind);
-        return latest != null && latest.lasts(partition, turn.steadyMs());
-    }
-
-    private boolean needsCopy() {
-        return has(Trouble.Stale.class) || isRangeRepair(RangeRepair.Progress.NEEDS_COPY);
-    }
-
-    private boolean isRangeRepair(RangeRepair.Progress progress) {
-        return has(Trouble.Damaged.class) && range.progress() == progress;
-    }
-
-    /** @param mayRepair false if other repairs have to end first */
-    void step(boolean mayRepair) {
-        ClusterView view = tools.service().views().current();
-        PartitionRegistration known = view.image()
-                .topics()
-                .partition(partition.topicId(), partition.name().partition());
-        if (!view.hosts(known) || !view.isRegistered()) {
+    void step() {
+        Optional<Peers> peers = Peers.of(service.views(), partition)
+                .filter(found -> found.view().isRegistered());
+        if (isOver || peers.isEmpty() || !prepareLog()) {
             return;
         }
-        if (absence.stage() != Stage.CUTTING) {
-            range.step();
-        }
-        if (tools.table().online(partition.name()) != partition) {
-            return;
-        }
-        Situation now = withDamage(withRoom(new Situation(
-                view.nodeId(), known, minInSync(), damage(mayRepair), room(), has(Trouble.LackingRemote.class))));
-        holes.step(runningOthers(view, known));
-        Stage before = absence.stage();
-        if (before == Stage.SERVING) {
+        holes.step(peers.get().running());
+        if (machine.presence() instanceof Presence.Serving) {
             gaps.step();
             retry.step(turn);
         }
-        if (takesReports(view) && absence.step(now, turn.steadyMs())) {
-            tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);
-            workOf(absence.stage(), now).run();
-            if (before == Stage.CHECKING
-                    && absence.stage() == Stage.RETURNING
-                    && now.isOut()
-                    && known.hasLeader()
-                    && needsCopy()) {
-                // A damaged leader calls this replica back by leaving. The next check may meet that leader again, so
-                // this one asks its successor.
-                check.resume(turn);
-            }
-        } else if ((before == Stage.LEAVING || before == Stage.OVERDUE) && reportedEpoch != absence.offerEpoch()) {
-            leave(now);
-        } else if (before == Stage.CHECKING && needsCopy()) {
-            check.resume(turn);
-        } else if (before == Stage.SERVING && now.isInSync() && known.hasLeader()) {
-            end.inSync(turn);
+        Situation now = situation(peers.get());
+        Presence before = machine.presence();
+        List<Action> actions = machine.step(now, turn.steadyMs());
+        news.moved(partition, before, machine.presence(), turn);
+        status = machine.shown(now, turn.steadyMs()).map(this::statusOf);
+        isOver = machine.isOver(now, turn.steadyMs());
+        if (machine.repair() instanceof RepairState.Healthy
+                || machine.repair() instanceof RepairState.WaitingForCommit) {
+            job.rest();
         }
-        isRepairing = absence.stage() != Stage.SERVING && !absence.isForRoom() && now.allowsRepair();
-        status = state(now).map(this::statusOf);
+        if (now.log().flaw() == Flaw.TRUNCATED
+                && now.isInSync()
+                && now.partition().hasLeader()) {
+            tail.endIfCopied();
+        }
+        actions.forEach(action -> act(action, now));
+    }
+
+    /** Returns false if the partition is offline. */
+    private boolean prepareLog() {
+        PartitionLog log = partition.log();
+        if (isOnline() && partition.leadership().replicated()) {
+            job.closeRemovedSegment();
+        }
+        // A leader's own records are the partition's.
+        boolean keepsOwn = !partition.leadership().replicated()
+                || (partition.leadership().leads()
+                        && log.rebuilds().lackedTombstones().isEmpty());
+        if (isOnline() && keepsOwn && log.rebuilds().fetches()) {
+            table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
+        }
+        return isOnline();
+    }
+
+    private boolean isOnline() {
+        return table.online(partition.name()) == partition;
+    }
+
+    private Situation situation(Peers peers) {
+        PartitionLog log = partition.log();
+        Optional<OffsetRange> due =
+                partition.leadership().replicated() || log.health().rebuild().isPresent()
+                        ? log.repairs().due()
+                        : Optional.empty();
+        boolean isCommitted = due.flatMap(any -> log.repairs().firstWanted())
+                .filter(range -> range.toOffset() > log.highWatermark())
+                .isEmpty();
+        boolean isSlow = table.writes().isTooSlow(partition);
+        // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
+        int leastInSync = isSlow && !table.writes().isOutpaced(partition) ? 2 : 1;
+        Situation.Disk otherwise = log.space().isShort(turn.nowMs()) ? Situation.Disk.FULL : Situation.Disk.FINE;
+        return new Situation(
+                peers.view().nodeId(),
+                peers.known(),
+                Math.max(partition.settings().minInSyncReplicas(), leastInSync),
+                new Situation.Log(
+                        flawOf(log),
+                        due,
+                        isCommitted,
+                        log.logEndOffset(),
+                        log.health().hiddenEndOffset() > 0),
+                isSlow ? Situation.Disk.SLOW : otherwise,
+                peers.view()
+                        .image()
+                        .features()
+                        .metadataVersion()
+                        .filter(MetadataVersion::hasDirectoryAssignment)
+                        .isPresent());
+    }
+
+    static Flaw flawOf(PartitionLog log) {
+        if (log.health().mayLackRecords()) {
+            return log.health().rebuild().isPresent() ? Flaw.REBUILD : Flaw.DAMAGE;
+        }
+        return log.cuts().awaitsRepair() ? Flaw.TRUNCATED : Flaw.NONE;
+    }
+
+    private void act(Action action, Situation now) {
+        Presence began = machine.presence();
+        switch (action) {
+            case REBUILD -> job.attempt(((RepairState.Rebuilding) machine.repair()).lackedOffset(), this::attemptEnded);
+            case HOLD -> follower.hold(partition, () -> machine.done(began));
+            case RELEASE -> follower.release(partition, turn);
+            case STEP_ASIDE -> stepAside(now);
+            case TRUNCATE ->
+                tail.truncate(
+                        ((RepairState.Truncating) machine.repair()).offset(),
+                        () -> machine.presence().equals(began),
+                        () -> machine.done(began));
+            case COME_BACK -> service.asideReports().comeBack(partition.id(), partition.name());
+        }
+    }
+
+    private void stepAside(Situation now) {
+        int epoch = now.partition().partitionEpoch();
+        if (machine.crawls(now, turn.steadyMs())) {
+            service.asideReports().leaveSlowDisk(partition.id(), epoch);
+        } else {
+            service.asideReports().stepAside(partition.id(), epoch);
+        }
+    }
+
+    private void attemptEnded(RepairOutcome outcome) {
+        machine.attemptEnded(outcome, turn.steadyMs());
+        if (outcome instanceof RepairOutcome.NoSource none && none.offset() != loggedOffset) {
+            loggedOffset = none.offset();
+            news.lacksSource(partition, loggedOffset, turn);
+        } else if (outcome instanceof RepairOutcome.Advanced) {
+            if (partition.log().repairs().due().isEmpty()) {
+                news.repaired(partition, turn);
+            }
+            turn.timers().at(turn.nowMs(), nowMs -> step());
+        }
+    }
+
+    /** Begins to rebuild a log that has stopped at a gap. Throws what the disk refuses to the follower. */
+    void stale() {
+        if (!partition.log().rebuilds().fetches()) {
+            news.stale(partition, turn);
+        }
+        partition.log().rebuilds().fetchAll();
+        machine.stale(partition.leadership().epoch());
     }
 
     /** See {@link Repairs#giveUp}. */
     void giveUp(List<OffsetRange> wanted, Consumer<HoleReport> then) {
-        ClusterView view = tools.service().views().current();
-        PartitionRegistration known = view.image()
-                .topics()
-                .partition(partition.topicId(), partition.name().partition());
-        if (!view.hosts(known) || known.leader() != view.nodeId()) {
-            then.accept(HoleReport.refused("broker " + view.nodeId() + " is not the leader", true));
+        Optional<Peers> peers = Peers.of(service.views(), partition)
+                .filter(found -> found.known().leader() == found.view().nodeId());
+        if (peers.isEmpty()) {
+            then.accept(HoleReport.refused("its leader has changed", true));
             return;
         }
-        List<Integer> absent = known.replicas()
-                .filter(id -> !view.image().nodes().isActive(id))
-                .toList();
-        holes.giveUp(wanted, runningOthers(view, known), absent, then);
-    }
-
-    private static List<Integer> runningOthers(ClusterView view, PartitionRegistration known) {
-        return known.replicas().without(view.nodeId()).toList().stream()
-                .filter(view.image().nodes()::isActive)
-                .sorted()
-                .toList();
-    }
-
-    /** Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk. */
-    private int minInSync() {
-        boolean lacksProof =
-                tools.writes().isTooSlow(partition) && !tools.writes().isOutpaced(partition);
-        return Math.max(partition.settings().minInSyncReplicas(), lacksProof ? 2 : 1);
-    }
-
-    static boolean takesReports(ClusterView view) {
-        return view.image()
-                .features()
-                .metadataVersion()
-                .filter(MetadataVersion::hasDirectoryAssignment)
-                .isPresent();
-    }
-
-    /** Defers a copy that the disk's budget does not admit. */
-    private Situation withRoom(Situation now) {
-        if (absence.stage() == Stage.CUTTING) {
-            // The log may be cut already, and its size then tells nothing.
-            return now;
-        }
-        if (now.damage() == Damage.NONE) {
-            copy.follow(now);
-            return now;
-        }
-        return copy.admits(now, absence.stage() != Stage.SERVING) ? now : now.deferred();
-    }
-
-    /** Lets a leader hand over if the repair of its damaged range waits, or takes long. */
-    private Situation withDamage(Situation now) {
-        if (!now.leads() || !has(Trouble.Damaged.class)) {
-            harmlessMs = turn.steadyMs();
-        }
-        boolean isNeeded = !now.canBeSpared() && partition.log().health().hiddenEndOffset() == 0;
-        boolean isSoonOver = isRangeRepair(RangeRepair.Progress.UNDER_WAY)
-                && turn.steadyMs() - harmlessMs < (isNeeded ? NEEDED_LEAD_MS : LEAD_MS);
-        return now.damage() == Damage.NONE && has(Trouble.Damaged.class) && !isSoonOver ? now.deferred() : now;
-    }
-
-    private Damage damage(boolean mayRepair) {
-        if (!needsCopy()) {
-            return Damage.NONE;
-        }
-        if (!mayRepair) {
-            return Damage.DEFERRED;
-        }
-        return has(Trouble.Stale.class) ? Damage.STALE : Damage.REPAIRABLE;
-    }
-
-    private Room room() {
-        if (has(Trouble.Refusing.class)) {
-            return Room.REFUSING;
-        }
-        if (tools.writes().isTooSlow(partition)) {
-            return has(Trouble.WaitingForDisk.class) ? Room.CRAWLING : Room.SHORT;
-        }
-        return partition.log().space().isShort(turn.nowMs()) ? Room.SHORT : Room.ENOUGH;
-    }
-
-    private Runnable workOf(Stage stage, Situation now) {
-        int current = ++stages;
-        Runnable done = () -> {
-            if (stages == current) {
-                absence.workDone();
+        holes.giveUp(wanted, peers.get(), report -> {
+            if (report.givenUp().stream().anyMatch(this::isAwaited)) {
+                machine.retryNow();
             }
-        };
-        return switch (stage) {
-            case SERVING -> () -> serve(now);
-            case HOLDING -> () -> tools.follower().hold(partition, done);
-            case LEAVING -> () -> leave(now);
-            case OVERDUE -> () -> tools.follower().release(partition, turn);
-            case WAITING -> () -> {};
-            case CHECKING -> () -> check.resume(turn);
-            case MARKING -> () -> mark(done);
-            case CUTTING -> () -> cut(done);
-            case RETURNING -> this::comeBack;
-        };
-    }
-
-    private void leave(Situation now) {
-        reportedEpoch = absence.offerEpoch();
-        if (now.room() == Room.CRAWLING && absence.isForRoom()) {
-            tools.service().asideReports().leaveSlowDisk(partition.id(), reportedEpoch);
-        } else {
-            tools.service().asideReports().stepAside(partition.id(), reportedEpoch);
-        }
-    }
-
-    private void serve(Situation now) {
-        tools.follower().release(partition, turn);
-        if (!now.partition().hasLeader()) {
-            // Kafka's controller elects by the folders from before a report. So only a second one lets this replica
-            // lead.
-            comeBack();
-        }
-    }
-
-    private void comeBack() {
-        tools.service().asideReports().comeBack(partition.id(), partition.name());
-    }
-
-    private void mark(Runnable done) {
-        partition.log().health().mark(LogTrust.SHORT);
-        tools.service().storeHealth(partition, done);
-    }
-
-    private void cut(Runnable done) {
-        if (!needsCopy() || !check.coversCut()) {
-            done.run();
-            return;
-        }
-        end.beforeCut();
-        tools.follower().cutForRepair(partition, turn, isCut -> {
-            if (isCut) {
-                check.forget();
-                troubles.remove(Trouble.Stale.class);
-                tools.news().cut(partition, turn);
-                copy.cut(done);
-            } else {
-                done.run();
+            Optional<OffsetRange> lacked = partition.log().rebuilds().lackedTombstones();
+            if (isOnline()
+                    && lacked.filter(range -> report.givenUp().stream().anyMatch(range::overlaps))
+                            .isPresent()) {
+                table.failures().guarded(partition, turn, partition.log().rebuilds()::stopFetching);
             }
+            then.accept(report);
         });
     }
 
-    private Optional<State> state(Situation now) {
-        if (!now.isInSync() && tools.writes().isTooSlow(partition)) {
-            return Optional.of(State.SLOW);
-        }
-        boolean isFull = now.room() == Room.REFUSING || (absence.isForRoom() && now.room() == Room.SHORT);
-        if (!now.isInSync() && isFull) {
-            return Optional.of(State.FULL);
-        }
-        if (has(Trouble.Stale.class)) {
-            return Optional.of(State.STALE);
-        }
-        if (!now.isInSync()
-                && (isRepairing || copy.isCopying() || partition.log().cuts().awaitsRepair())) {
-            return Optional.of(State.REPAIRING);
-        }
-        return has(Trouble.Damaged.class) || gaps.isOpen() ? Optional.of(State.DAMAGED) : Optional.empty();
+    private boolean isAwaited(OffsetRange hole) {
+        return machine.repair() instanceof RepairState.WaitingForSource waiting
+                && hole.contains(waiting.lackedOffset());
     }
 
-    private ReplicaStatus statusOf(State state) {
+    private ReplicaStatus statusOf(ReplicaStatus.State state) {
         long sinceMs = status.filter(last -> last.state() == state)
                 .map(ReplicaStatus::sinceMs)
                 .orElse(turn.nowMs());

@@ -11,9 +11,7 @@ import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.TransactionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -131,7 +129,7 @@ class CostOfReturnTest {
     }
 
     @Test
-    void withoutRoomTheOldCopyGoesFirstAndTheDiskNeverFills() {
+    void aDiskWithoutRoomForASecondCopyNeverFills() {
         leaveLittleRoom();
         List<String> warnings = cluster.log().collectWarnings();
 
@@ -157,7 +155,7 @@ class CostOfReturnTest {
     }
 
     @Test
-    void withRoomForOneCopyLogsTakeTurnsAndKeepTheirOldFiles() {
+    void severalLogsAreRebuiltOnATightDisk() {
         found(0);
         cluster.operator().deleteTopic(KeyedWriter.TOPIC);
         cluster.operator().createTopic(KeyedWriter.TOPIC, 4);
@@ -175,30 +173,17 @@ class CostOfReturnTest {
         List<String> warnings = cluster.log().collectWarnings();
 
         all.forEach(one -> one.start(3));
-        Set<ScriptedPartition> copiedBesideOld = new HashSet<>();
-        partition.await("all are in sync", () -> {
-            all.stream()
-                    .filter(one ->
-                            one.log(3).cuts().awaitsRepair() && one.log(3).sizeBytes() > 0)
-                    .forEach(copiedBesideOld::add);
-            return all.stream().allMatch(one -> one.state().isr().contains(3));
-        });
-
         absences.forEach(LongAbsence::check);
-        assertThat(copiedBesideOld).hasSameElementsAs(all);
+
         assertThat(warnings).noneMatch(line -> line.contains("enlarge the disk"));
     }
 
     @Test
-    void withoutRoomTheOldCopyWaitsForASecondSoundReplicaForMinutes() {
+    void aTightDiskWaitsForNoSecondSoundReplica() {
         leaveLittleRoom();
         cluster.host(2).kill();
         partition.start(3);
-        partition.await("the leader is alone", () -> partition.state().isr().size() == 1);
-        cluster.run(240_000);
-        assertThat(partition.keys(3)).contains("deleted");
-
-        cluster.runUntil("it is in sync", 240_000, () -> partition.state().isr().contains(3));
+        cluster.runUntil("it is in sync", 60_000, () -> partition.state().isr().contains(3));
         assertThat(partition.keys(3)).isEqualTo(partition.keys(1));
     }
 
@@ -234,21 +219,29 @@ class CostOfReturnTest {
     }
 
     @Test
-    void ifRoomRunsOutDuringACopyTheOldFilesGo() {
+    void aStaleLogCrossesTheNetworkOnceThroughAKillAndAnElection() {
         found(0);
-        interruptCopyAndLeaveLittleRoom();
+        leaveAfter(100);
+        absence.compactWithoutIt();
+        throttleCopies();
+        long bytes = bytesOfReturn(() -> {
+            awaitRebuildOf(30);
+            cluster.host(3).kill();
+            partition.start(3);
+            awaitRebuildOf(60);
+            partition.restart(1, () -> {});
+        });
+        assertThat(bytes).isLessThan(oneCopy());
+    }
 
-        partition.start(3);
-
-        partition.await(
-                "the old files have gone", () -> !partition.log(3).cuts().awaitsRepair());
-        assertThat(partition.state().isr().toList()).doesNotContain(3);
+    private void awaitRebuildOf(int batches) {
+        partition.await("the rebuild is under way", () -> partition.rebuiltOffset(3) >= batches);
     }
 
     @Test
-    void theOldFilesStayIfTheOtherReplicasHaveLostTheirRecordsMeanwhile() {
+    void theRecordsRemainForSalvageIfTheOtherReplicasHaveLostThemMeanwhile() {
         found(0);
-        interruptCopyAndLeaveLittleRoom();
+        interruptRebuild();
         partition.configure("unclean.leader.election.enable", "true");
         cluster.log().expectFindings();
         for (int node : List.of(1, 2)) {
@@ -267,13 +260,13 @@ class CostOfReturnTest {
     }
 
     @Test
-    void theOldFilesStayIfTheLeaderHasOtherRecordsOfAnOlderEpoch() throws IOException {
+    void theRecordsRemainForSalvageIfTheLeaderHasOthersOfAnOlderEpoch() throws IOException {
         found(0);
         for (int node : List.of(2, 1)) {
             cluster.operator().prefer(partition.id(), node);
             partition.await("the lead has moved", () -> partition.state().leader() == node);
         }
-        interruptCopyAndLeaveLittleRoom();
+        interruptRebuild();
         partition.configure("unclean.leader.election.enable", "true");
         cluster.log().expectFindings();
         for (int node : List.of(1, 2)) {
@@ -307,15 +300,15 @@ class CostOfReturnTest {
         }
     }
 
-    private void interruptCopyAndLeaveLittleRoom() {
+    private void interruptRebuild() {
         leaveAfter(100);
         absence.compactWithoutIt();
         throttleCopies();
         partition.start(3);
-        partition.await("the log is cut", () -> partition.log(3).cuts().awaitsRepair());
-        awaitUnfinishedCopyOf(2);
+        awaitRebuildOf(2);
         cluster.host(3).kill();
-        cluster.host(3).disk().leaveRoomFor(SimulatedHost.VOLUME_BYTES / 10);
+        // Cut files of a compacted log expire with its tombstones.
+        partition.configure("delete.retention.ms", "600000");
     }
 
     private void throttleCopies() {

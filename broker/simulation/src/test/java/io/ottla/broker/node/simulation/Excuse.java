@@ -30,8 +30,6 @@ enum Excuse {
 
     /** A node has stopped, since most controllers have forgotten an election that it knows of. */
     LOST_CONTROLLERS,
-    /** A damaged replica waits for the operator, since its partition cannot take writes without it. */
-    NO_SPARE_REPLICA,
     /** No replica has the records in a hole, so the operator must give them up. */
     OPERATOR_GIVES_UP;
 

@@ -27,7 +27,7 @@ final class Excuses {
 
     /** Allows the losses that follow if faults take the last copy of a batch. With fsync, only damage can do that. */
     void allowLosses() {
-        allow(Excuse.LOST_CONTROLLERS, Excuse.NO_SPARE_REPLICA);
+        allow(Excuse.LOST_CONTROLLERS);
         allow(
                 Excuse.LAST_COPY_DAMAGED,
                 Excuse.OPERATOR_GIVES_UP,
@@ -45,7 +45,7 @@ final class Excuses {
      */
     void spareLastCopies() {
         sparesLastCopies = true;
-        allow(Excuse.LOST_CONTROLLERS, Excuse.NO_SPARE_REPLICA);
+        allow(Excuse.LOST_CONTROLLERS);
         // Only committed batches are spared.
         allow(Excuse.UNPROVEN_HOLE);
         if (!cluster.plan().comparesLogs()) {

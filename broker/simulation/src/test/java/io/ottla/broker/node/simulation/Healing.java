@@ -27,13 +27,10 @@ record Healing(SimulatedCluster cluster) {
         until("all logs are equal and fully read", forAll(this::isFinished));
         cluster.clients().check(cluster.checks().withCompacted());
         cluster.checks().withKeyed().forEach(cluster.clients()::readAgain);
-        long besideWritesUntilMs = cluster.network().nowMs() + Runbook.RANGE_REPAIR_MS;
-        until("all damage is repaired", Runbook.REPAIR_PATIENCE_MS, forAll(records -> {
-            if (cluster.network().nowMs() > besideWritesUntilMs) {
-                new Runbook(cluster).allowRepair(records);
-            }
-            return isFinished(records) && isIntact(records);
-        }));
+        until(
+                "all damage is repaired",
+                Runbook.REPAIR_PATIENCE_MS,
+                forAll(records -> isFinished(records) && isIntact(records)));
         cluster.clients().check(cluster.checks().withCompacted());
         for (CommittedRecords records : cluster.checks().withKeyed()) {
             records.copies.check();

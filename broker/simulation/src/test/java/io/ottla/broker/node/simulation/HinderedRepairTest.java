@@ -3,7 +3,6 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
-import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.batch.RecordBatch;
@@ -65,30 +64,34 @@ class HinderedRepairTest {
     }
 
     @Test
-    void cutFilesOutliveARestartAndTheElectionOfAShorterLog() {
+    void aHiddenProducerIsFoundAgainWhileWritesNeedTheReplica() {
+        partition.configure("min.insync.replicas", "3");
         partition.fill(BATCHES - 4);
         partition.hideProducer(3);
-        for (int ms = 0; ms < 10_000 && !partition.log(3).cuts().awaitsRepair(); ms += 10) {
-            cluster.run(10);
-        }
-        assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
-        cluster.hosts().forEach(SimulatedHost::kill);
-        for (int node : List.of(1, 2)) {
-            partition.segments(node).stream().skip(2).forEach(partition.files(node)::delete);
-            cluster.host(node).start();
-        }
-        partition.await("a shorter log leads", () -> {
-            cluster.operator().elect(ElectLeaders.Kind.UNCLEAN, partition.id());
-            return partition.state().leaderEpoch() > 1
-                    && partition.state().isr().size() == 2;
-        });
-        partition.fill(BATCHES);
+        partition.awaitSound();
+        assertThat(partition.log(3).truncations()).isZero();
+        assertThat(partition.log(3).producers().producers())
+                .isNotEmpty()
+                .isEqualTo(partition.log(1).producers().producers());
+    }
 
+    @Test
+    void aTailWithAnEpochThatTheLeaderNeverHadIsTruncatedWhileWritesNeedTheReplica() {
+        partition.configure("min.insync.replicas", "3");
+        partition.fill(BATCHES + 1);
+        cluster.host(3).kill();
+        cluster.log().expectFindings();
+        Path last = partition.segments(3).getLast();
+        for (RecordBatch batch : partition.files(3).batches(last)) {
+            partition.files(3).flipBit(last, Byte.SIZE * (batch.position() + RecordBatch.LENGTH_PREFIX_SIZE + 2L));
+        }
         partition.start(3);
-        partition.await("node 3 is in sync", () -> partition.state().isr().contains(3));
-        cluster.run(2_000);
-
-        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.endOffset() == BATCHES - 2);
+        partition.awaitSound();
+        assertThat(partition.log(3).truncations()).isPositive();
+        assertThat(partition.log(3).cuts().files()).isEmpty();
+        assertThat(partition.log(3).epochs().entries())
+                .isEqualTo(partition.log(1).epochs().entries());
+        assertThat(partition.offsets(3)).hasSize(BATCHES + 1);
     }
 
     @Test

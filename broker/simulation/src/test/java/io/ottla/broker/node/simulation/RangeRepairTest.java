@@ -2,10 +2,14 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.job.JobKind;
 import io.ottla.testkit.Guarantee;
+import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,6 +124,31 @@ class RangeRepairTest {
         compactUntilGone(7, List.of(3));
 
         assertThat(partition.keys(3)).doesNotContain("deleted").isEqualTo(partition.keys(1));
+    }
+
+    @Test
+    void readersWaitForATombstoneWhoseValueARebuildHasBroughtBack() {
+        compactOnlyOnNode3(200);
+        partition.configure("min.insync.replicas", "3");
+        deleteKey();
+        compactUntilGone(7, List.of(3));
+        partition.restart(3, () -> partition.lose(3, 0));
+        // The second segment cannot be written.
+        cluster.host(3)
+                .disk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE
+                                && path.toString().matches(".*[1-9]\\.log\\.cleaned")
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+        partition.await("the value is back", () -> partition.keys(3).contains("deleted"));
+
+        assertThat(partition.read(3, 0).errorCode()).isZero();
+        assertThat(partition.read(3, partition.rebuiltOffset(3)).errorCode())
+                .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        cluster.host(3).disk().heal();
+        partition.awaitSound();
+        assertThat(partition.keys(3)).doesNotContain("deleted");
+        assertThat(partition.log(3).truncations()).isZero();
     }
 
     @ParameterizedTest

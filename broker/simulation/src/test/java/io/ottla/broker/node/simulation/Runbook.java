@@ -15,11 +15,6 @@ record Runbook(SimulatedCluster cluster) {
     /** Replicas that are all damaged take turns, with growing pauses. */
     static final int REPAIR_PATIENCE_MS = 600_000;
 
-    /** Damage that lasts longer waits for a cut. */
-    static final int RANGE_REPAIR_MS = 15_000;
-
-    private static final String MINIMUM = "min.insync.replicas";
-
     /** Fails unless the condition holds in time. The time begins anew after each step of the operator. */
     void await(String what, long patienceMs, BooleanSupplier condition) {
         while (true) {
@@ -29,21 +24,6 @@ record Runbook(SimulatedCluster cluster) {
                 return;
             }
             giveUp(stuck.get());
-        }
-    }
-
-    /** Lowers the minimum of a damaged partition that needs all its replicas, as {@code ottla status} advises. */
-    void allowRepair(CommittedRecords records) {
-        String topic = records.id.topic();
-        if (cluster.plan().minInSync() > 1
-                && cluster.metadata().of(records.id).replicas().size()
-                        == cluster.plan().minInSync()
-                && records.files.replicas().stream()
-                        .flatMap(host -> records.logOn(host).stream())
-                        .anyMatch(log -> log.health().isDamaged())
-                && !"1".equals(records.setting(MINIMUM))) {
-            cluster.excuses().use(Excuse.NO_SPARE_REPLICA, records.id.toString());
-            cluster.operator().configure(topic, MINIMUM, "1");
         }
     }
 

@@ -10,6 +10,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ApiKey;
@@ -205,7 +206,7 @@ final class ScriptedPartition implements AutoCloseable {
 
     /**
      * Appends two batches, which must begin a segment. The node restarts with damage in the first, and so never learns of its
-     * producer. Only a cut can repair that.
+     * producer. The repair must then read the producers again.
      */
     void hideProducer(int node) {
         append(batch("at " + nowMs()).producer(1L << 41, (short) 0, 0));
@@ -275,13 +276,18 @@ final class ScriptedPartition implements AutoCloseable {
         }
     }
 
+    /** The offset up to which a node has rebuilt its log; -1 without a rebuild. */
+    long rebuiltOffset(int node) {
+        return log(node).health().rebuild().map(Rebuild::nextOffset).orElse(-1L);
+    }
+
     void awaitSound() {
         await(
                 "all replicas are sound",
                 () -> ALL.stream()
                         .allMatch(node -> isOpen(node)
                                 && state().isr().contains(node)
-                                && !log(node).health().isDamaged()
+                                && log(node).repairs().due().isEmpty()
                                 && !log(node).cuts().awaitsRepair()));
     }
 

@@ -2,7 +2,11 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,10 +51,17 @@ class ShrinkingIsrTest {
     }
 
     @Test
-    void damageIsToldFromAReassignment() {
+    void aFullDiskIsToldFromAReassignment() {
         partition.fill(6);
-        partition.hideProducer(2);
+        Path folder = partition.log(2).folder();
+        cluster.host(2)
+                .disk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE && path.startsWith(folder)
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+        partition.fill(1);
         awaitReason("stepped aside");
+        cluster.host(2).disk().heal();
         partition.awaitSound();
         cluster.operator().reassign(partition.id(), List.of(1, 3));
         awaitReason("reassignment");

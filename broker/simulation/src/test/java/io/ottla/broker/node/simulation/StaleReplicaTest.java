@@ -3,12 +3,15 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.CutFile;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,13 +49,8 @@ class StaleReplicaTest {
         cluster.run(200);
     }
 
-    private boolean isCut() {
-        return partition.log(3).cuts().awaitsRepair();
-    }
-
     private void awaitCopyOf(int batches) {
-        partition.await(
-                "the copy is under way", () -> isCut() && partition.offsets(3).size() >= batches);
+        partition.await("the copy is under way", () -> partition.rebuiltOffset(3) >= batches);
         assertThat(partition.state().isr().toList()).doesNotContain(3);
     }
 
@@ -98,7 +96,7 @@ class StaleReplicaTest {
         partition.start(3);
 
         partition.await("it is in sync", () -> {
-            assertThat(isCut()).isFalse();
+            assertThat(partition.log(3).health().rebuild()).isEmpty();
             return partition.state().isr().contains(3);
         });
     }
@@ -110,7 +108,7 @@ class StaleReplicaTest {
         partition.start(3);
         awaitCopyOf(2);
         String copied = partition.keys(3).iterator().next();
-        var files = partition.log(3).cuts().files();
+        long rebuiltOffset = partition.rebuiltOffset(3);
 
         partition.append(partition.tombstone(copied));
         for (int round = 0; round < 5; round++) {
@@ -119,7 +117,7 @@ class StaleReplicaTest {
         }
 
         partition.await("it is in sync", () -> {
-            assertThat(partition.log(3).cuts().files()).isSubsetOf(files);
+            assertThat(partition.rebuiltOffset(3)).matches(offset -> offset < 0 || offset >= rebuiltOffset);
             return partition.state().isr().contains(3);
         });
         absence.check();
@@ -148,17 +146,66 @@ class StaleReplicaTest {
     }
 
     @Test
-    void aLogThatIsKilledInItsCopyIsKnownToBeShort() {
+    void aLogThatIsKilledInItsRebuildKeepsItsEndAndItsProgress() {
         stayAway();
         throttle();
         partition.start(3);
-        awaitCopyOf(2);
-
+        long endOffset = partition.log(3).logEndOffset();
+        awaitCopyOf(9);
         cluster.host(3).kill();
         partition.start(3);
-
-        assertThat(partition.log(3).health().trust()).isEqualTo(LogTrust.SHORT);
+        assertThat(partition.log(3).logEndOffset()).isEqualTo(endOffset);
+        partition.await("the rebuild ends", () -> {
+            assertThat(partition.rebuiltOffset(3)).matches(offset -> offset < 0 || offset >= 9);
+            return partition.rebuiltOffset(3) < 0;
+        });
         absence.check();
+    }
+
+    @Test
+    void theLiveKeysOutlastTheLossOfBothOtherDisksDuringARebuild() {
+        stayAway();
+        Set<String> live = new TreeSet<>(partition.keys(1));
+        live.remove("filler");
+        throttle();
+        partition.start(3);
+        awaitCopyOf(9);
+        cluster.log().expectFindings();
+        for (int node : List.of(1, 2)) {
+            Path folder = partition.log(node).folder();
+            cluster.host(node).kill();
+            partition.files(node).delete(folder);
+        }
+        cluster.hosts().forEach(SimulatedHost::start);
+        partition.awaitSound();
+        ScriptedPartition.ALL.forEach(node -> assertThat(partition.keys(node)).containsAll(live));
+    }
+
+    /** Release 1.2.0 truncates a stale log whole, and keeps the old segments as cut files until the copy is in sync. */
+    @Test
+    void aCopyThatAnEarlierReleaseHasBegunEndsAndItsOldFilesGo() {
+        stayAway();
+        Path folder = partition.segments(3).getFirst().getParent();
+        for (Path file : partition.files(3).in(folder)) {
+            String name = file.getFileName().toString();
+            if (name.endsWith(".log")) {
+                long baseOffset = Long.parseLong(name.replace(".log", ""));
+                CutFile cut = new CutFile(baseOffset, partition.nowMs(), baseOffset + 3, 32, 0, CutFile.Reason.REPAIR);
+                partition
+                        .files(3)
+                        .write(folder.resolve(cut.name()), partition.files(3).copyOf(file));
+            }
+            if (!name.equals("partition.metadata")) {
+                partition.files(3).delete(file);
+            }
+        }
+        cluster.log().expectFindings();
+        cluster.network().block(3, 1);
+        partition.start(3);
+        assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
+        cluster.network().mend();
+        absence.check();
+        assertThat(partition.log(3).cuts().files()).isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.storage.log.CutFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -81,15 +80,6 @@ class UnfinishedCopyTest {
         partition.awaitSound();
     }
 
-    private List<String> keysForSalvage(int node) {
-        Path folder = partition.log(node).folder();
-        return partition.log(node).cuts().files().stream()
-                .filter(file -> file.reason() == CutFile.Reason.DIVERGED)
-                .flatMap(file -> partition.files(node).batches(folder.resolve(file.name())).stream())
-                .map(KeyedWriter::keyOf)
-                .toList();
-    }
-
     @Test
     void anElectedCopyWarnsAndAShorterReplicaKeepsTheOldValue() {
         configure();
@@ -108,38 +98,6 @@ class UnfinishedCopyTest {
                 .hasSize(1);
         assertThat(partition.keys(3)).doesNotContain(KEY);
         assertThat(partition.keys(2)).contains(KEY);
-    }
-
-    @Test
-    void anElectedCopyKeepsTheOldValueFromBeforeItsRepair() {
-        configure();
-        partition.configure("delete.retention.ms", "200");
-        partition.append(partition.batch("first"));
-        leave(2);
-        partition.append(partition.batch(KEY));
-        cluster.network().block(2, 1);
-        partition.start(2);
-        leave(3);
-        leaveSecondBehind();
-        // Node 3 misses a tombstone right after its end.
-
-        partition.append(partition.tombstone("deleted"));
-        partition.await("the tombstone is gone", () -> {
-            partition.fill(3);
-            cluster.run(1_500);
-            return !partition.offsets(1).contains(2L);
-        });
-        partition.configure("delete.retention.ms", "1200000");
-        copyPastGap();
-        assertThat(partition.log(3).cuts().awaitsRepair()).isTrue();
-        List<String> warnings = cluster.log().collectWarnings();
-
-        loseSourceAndElect(3);
-
-        assertThat(partition.keys(2)).doesNotContain(KEY);
-        assertThat(keysForSalvage(3)).contains(KEY);
-        partition.await(
-                "the user is told", () -> warnings.stream().anyMatch(line -> line.contains("during its repair")));
     }
 
     @Test

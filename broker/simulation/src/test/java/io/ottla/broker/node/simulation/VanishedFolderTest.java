@@ -67,13 +67,13 @@ class VanishedFolderTest {
     void aLogWithoutItsActiveSegmentIsRepaired() {
         partition.files(1).delete(partition.segments(1).getLast());
 
-        awaitHandover();
+        partition.awaitDamage(1);
         partition.awaitSound();
         assertThat(partition.offsets(1)).hasSize(4);
     }
 
     @Test
-    void aRemovedSegmentThatGoesOnTakingRecordsTakesItsLogOffline() {
+    void aRemovedSegmentThatGoesOnTakingRecordsIsRepairedWithThem() {
         partition.create(List.of(1, 2));
         partition.fill(4);
         partition.files(1).delete(partition.segments(1).getLast());
@@ -82,7 +82,8 @@ class VanishedFolderTest {
         partition.fill(1);
         cluster.run(NOTICE_MS);
 
-        assertThat(partition.state().isr().contains(1)).isFalse();
+        assertThat(partition.offsets(1)).hasSize(5);
+        assertThat(partition.log(1).health().isDamaged()).isFalse();
     }
 
     @Test

@@ -135,7 +135,7 @@ record SignRules(int brokerId, Sign sign) {
                         Kind.REPLICA_STALE,
                         some(sign.amount(), "stale replica") + " on " + broker() + ", not copied anew yet")
                 .because(named() + "The broker was away while the leader compacted, and may have missed tombstones.")
-                .remedy("Wait. If this lasts, make room for a second copy, and check the leader.");
+                .remedy("Wait. If this lasts, make room for one more segment, and check the leader.");
     }
 
     private Finding repairing() {

@@ -91,11 +91,8 @@ public record Work(String kind, TopicPartition partition, long logs, long doneBy
         return kind.equals(other.word());
     }
 
-    /** The most room that the work may take in files that do not count as logs. A copy keeps the old log until its end. */
+    /** The most room that the work may take in files that do not count as logs.  */
     public long bytesBesideLogs() {
-        if (is(JobKind.COPY)) {
-            return runs() || doneBytes > 0 ? totalBytes : 0;
-        }
         return is(JobKind.REPAIR) || is(JobKind.COMPACTION) ? doneBytes : 0;
     }
 }
