@@ -63,6 +63,16 @@ class LogInvariantsTest {
     }
 
     @Test
+    void eachSegmentIsListed() throws IOException {
+        log.health.watch(() -> {});
+        appender.skipTo(5, bed.nowMs);
+        log.segments.insert(segment(3));
+
+        assertBroken(log.segmentList::afterWrite, "the list has all segments");
+        assertBroken(log.segmentList::atClose, "each segment is listed");
+    }
+
+    @Test
     void aCompactedSegmentBeginsWhereTheReplacedOnesDo() {
         assertBroken(() -> log.segments.replace(0, 0, segment(0)), "at least one segment");
         assertBroken(() -> log.segments.replace(0, 1, segment(3)), "where the replaced ones do");
