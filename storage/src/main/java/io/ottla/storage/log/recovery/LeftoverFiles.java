@@ -32,7 +32,8 @@ import org.slf4j.Logger;
  *   <li>Index files without their {@code .log} file are deleted. Unless a deletion explains them, they tell of a loss.
  * </ul>
  *
- * <p>A complete list of segments has settled the last two questions already, in {@link ListedFiles}.
+ * <p>In a log with a complete list, {@link ListedFiles} has taken the files that belong to the log. The remaining
+ * {@code .swap} files and the index files without a segment are simply deleted.
  */
 final class LeftoverFiles {
     private static final Logger LOG = Loggers.of(LeftoverFiles.class);
