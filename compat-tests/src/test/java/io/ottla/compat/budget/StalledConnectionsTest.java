@@ -33,9 +33,6 @@ class StalledConnectionsTest {
     private static final int CONNECTIONS = 10_000;
     private static final long BYTES_MAX = 100_000_000;
 
-    /** Resident memory also has the garbage and the compilers' work. A heap that grows to its limit adds 350 MB. */
-    private static final long RESIDENT_BYTES_MAX = 200_000_000;
-
     private final List<Socket> sockets = new ArrayList<>();
 
     enum Stage {
@@ -98,7 +95,7 @@ class StalledConnectionsTest {
                     flood, resident / 1e6, heap / 1e6, direct / 1e6, seen);
             assertThat(seen.failures()).isEmpty();
             assertThat(heap + direct).as("the memory in use").isLessThan(BYTES_MAX);
-            assertThat(resident).as("the resident memory").isLessThan(RESIDENT_BYTES_MAX);
+            assertThat(resident).as("the resident memory").isLessThan(BYTES_MAX);
         }
     }
 

@@ -14,14 +14,12 @@ import io.ottla.broker.net.session.Session;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. It keeps the requests in flight in their order, and sends the answers in that order. Its
- * {@link Intake} decides when to read on. Owned by its I/O loop. Other threads may call only {@link #answered},
+ * One client's connection. It keeps the requests in flight in their order. Its {@link Intake} decides when to read on,
+ * and its {@link AnswerQueue} sends the answers. Owned by its I/O loop. Other threads may call only {@link #answers},
  * {@link #direct}, and {@link #begin} in {@linkplain #offload offloaded} work.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements FrameSink, LargeResponses.Receiver {
@@ -43,6 +41,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final FrameReader reader;
     private final ResponseWriter writer;
     private final Intake intake;
+    private final AnswerQueue answers;
     private final Watchdog watchdog;
     private final ConnectionSender senders;
     /** Null on a listener without logins. */
@@ -51,7 +50,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private volatile DirectSender direct;
 
     private final RequestsInFlight inFlight = new RequestsInFlight();
-    private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
@@ -73,6 +71,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.writer =
                 new ResponseWriter(channel, network, bytes -> loop.get().responseBuffer(bytes), this::responsesSent);
         this.intake = new Intake(this, channel, network, loop, inFlight, writer);
+        this.answers = new AnswerQueue(this, loop, inFlight, writer);
         this.reader = new FrameReader(this, intake, channel.alloc(), first.scratch(), network.maxFrameBytes());
         this.watchdog = new Watchdog(this, inFlight, writer, network);
         this.senders = new ConnectionSender(info);
@@ -137,6 +136,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         writer.bypassHandlers(socket);
         direct = new DirectSender(
                 info, socket, loop.get(), network.metrics().bytesOut(), () -> loop.run(this::sentDirectly));
+    }
+
+    AnswerQueue answers() {
+        return answers;
     }
 
     ResponseWriter writer() {
@@ -302,7 +305,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
     }
 
-    private void flushAndReadOn() {
+    void flushAndReadOn() {
         writer.flush();
         intake.resume();
         endIfAnswered();
@@ -332,75 +335,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     // Answering.
 
-    /** Tells the connection that one of its requests has been answered. Called from any thread. */
-    void answered() {
-        // A shard often answers several requests at once. For example, one fetch of a follower commits the records of
-        // many requests. So an answer waits a moment for the next ones. One system call then sends them all.
-        if (loop.isCurrentThread() && (inReadBurst || inFlight.size() < 2)) {
-            sendAnswers();
-        } else if (drainScheduled.compareAndSet(false, true)) {
-            loop.execute(this::sendScheduled);
-        }
-    }
-
-    private void sendScheduled() {
-        drainScheduled.set(false);
-        sendAnswers();
-    }
-
-    void sendAnswers() {
-        if (loop.isMoving()) {
-            return;
-        }
-        for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
-            conclude(next.answer());
-            next.end();
-        }
-        if (!inReadBurst) {
-            flushAndReadOn();
-        }
-    }
-
-    private void conclude(Answer answer) {
-        switch (answer) {
-            case Answer.Send send -> send(send);
-            case EncodedResponse encoded -> send(encoded);
-            case Answer.Nothing nothing -> mute(nothing.throttleTimeMs());
-            case Answer.Close close -> {
-                if (!isClosed()) {
-                    LOG.info("Closed the connection of {}: {}", info, close.why());
-                    end();
-                }
-            }
-        }
-    }
-
-    private void send(Answer.Send send) {
-        if (isClosed()) {
-            FileData.discard(send.body());
-            return;
-        }
-        try {
-            writer.write(send.body());
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            LOG.error("Closed the connection of {}: its response could not be written", info, e);
-            end();
-        }
-        mute(send.throttleTimeMs());
-    }
-
-    private void send(EncodedResponse encoded) {
-        if (isClosed()) {
-            encoded.release();
-        } else {
-            writer.write(encoded);
-            mute(encoded.throttleTimeMs());
-        }
-    }
-
     private void sentDirectly() {
         watchdog.noteTraffic();
-        sendAnswers();
+        answers.sendAll();
         loop.moveIfFree();
     }
 
@@ -409,13 +346,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         intake.resume();
         endIfAnswered();
         loop.moveIfFree();
-    }
-
-    private void mute(int throttleTimeMs) {
-        if (throttleTimeMs != 0) {
-            intake.hold();
-            LoopTimers.after(loop.get().eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, this::endHold);
-        }
     }
 
     // Closing.
@@ -438,7 +368,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     /** Closes the connection after the responses written so far have been sent. */
-    private void end() {
+    void end() {
         if (!isClosed()) {
             state = State.CLOSED;
             reader.stop();

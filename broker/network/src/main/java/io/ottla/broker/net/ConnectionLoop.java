@@ -124,7 +124,7 @@ final class ConnectionLoop implements Executor {
 
     private void settle() {
         isMoving = false;
-        connection.sendAnswers();
+        connection.answers().sendAll();
         connection.endHold();
     }
 }

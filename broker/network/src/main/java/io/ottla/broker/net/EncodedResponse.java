@@ -60,6 +60,6 @@ final class EncodedResponse implements Answer {
             bytes.release();
             bytes = null;
         }
-        memory.end();
+        memory.close();
     }
 }

@@ -34,12 +34,9 @@ public final class Exchange {
     private ByteBuf frame;
     private String clientId = "";
     /** Null unless the request holds a counted part of the heap, or waits for one. */
-    private volatile Claim heap;
-    /** Null unless the request has had to wait for its part of the heap. */
-    private HeapWait wait;
+    private volatile HeapCharge heap;
 
     private Runnable whenNextArrives = () -> {};
-    private volatile Runnable whenHeapIsNeeded;
     private boolean holdsNext;
     private volatile boolean isAnswerNear;
     private volatile boolean hasSocket;
@@ -186,7 +183,7 @@ public final class Exchange {
 
     /** Keeps a part of the heap until the answer has been encoded or dropped. Call this before answering. */
     public void keep(Claim held) {
-        heap = held;
+        heap = HeapCharge.of(held);
     }
 
     /**
@@ -210,12 +207,8 @@ public final class Exchange {
         if (pipeline != Pipeline.NONE) {
             holdNext();
         }
-        wait = new HeapWait(limit, connection.costly().waits(), whenLate);
-        heap = limit.await(sender(), bytes, held -> {
-            // The work may begin before this call returns.
-            heap = held;
-            slowThreads().execute(() -> connection.handle(this, work));
-        });
+        heap = HeapCharge.toAwait(limit, connection.costly().waits(), whenLate);
+        heap.await(sender(), bytes, () -> slowThreads().execute(() -> connection.handle(this, work)));
     }
 
     /**
@@ -224,33 +217,21 @@ public final class Exchange {
      */
     public void whenHeapIsNeeded(Runnable action) {
         if (heap != null) {
-            whenHeapIsNeeded = action;
+            heap.whenNeeded(action);
         }
     }
 
     /** Called every few seconds. */
     void checkMemory() {
-        if (heap != null && heap.keepsOthersWaiting()) {
-            hurry();
-        } else if (wait != null) {
-            wait.check(heap);
+        if (heap != null) {
+            heap.check();
         }
     }
 
     /** Called when the connection is closed. */
     void abandon() {
-        if (heap != null && heap.withdraw()) {
+        if (heap != null && heap.abandon()) {
             answer(DROPPED);
-        } else {
-            hurry();
-        }
-    }
-
-    private void hurry() {
-        Runnable action = whenHeapIsNeeded;
-        if (action != null) {
-            whenHeapIsNeeded = null;
-            action.run();
         }
     }
 
@@ -342,7 +323,7 @@ public final class Exchange {
             direct.end();
             // The loop may have recalled the socket during the write, and then gone to sleep.
             if (rest.isPresent() || !hasSocket) {
-                connection.answered();
+                connection.answers().answered();
             }
         } else {
             passToLoop(send);
@@ -360,7 +341,7 @@ public final class Exchange {
             work.run();
         } else {
             encoding = work;
-            connection.answered();
+            connection.answers().answered();
         }
     }
 
@@ -384,7 +365,7 @@ public final class Exchange {
 
     private void passToLoop(Answer given) {
         answer = given;
-        connection.answered();
+        connection.answers().answered();
     }
 
     /**

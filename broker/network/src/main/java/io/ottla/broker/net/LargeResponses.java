@@ -63,7 +63,7 @@ final class LargeResponses {
 
     private static Answer encode(Answer.Send send, Claim held, Receiver receiver) {
         if (receiver.isGone()) {
-            held.end();
+            held.close();
             return new Answer.Nothing(0);
         }
         try {

@@ -65,7 +65,7 @@ final class SlowRequestThreads {
             try {
                 task.run();
             } finally {
-                turn.end();
+                turn.close();
             }
         };
         try {

@@ -28,7 +28,7 @@ class HeapWaitTest {
             client.send("second");
             Await.until(heap::isAwaited);
 
-            held.end();
+            held.close();
 
             assertThat(client.readText()).isEqualTo("first");
             assertThat(client.readText()).isEqualTo("second");

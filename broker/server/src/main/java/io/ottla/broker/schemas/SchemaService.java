@@ -1,5 +1,6 @@
 package io.ottla.broker.schemas;
 
+import io.ottla.broker.net.share.SharedLimit;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.shard.Pool;
 import io.ottla.schemas.decide.Deletion;
@@ -40,6 +41,9 @@ public final class SchemaService implements Schemas {
     /** One sender leaves a thread to the others. */
     private static final int CHECKERS = CHECKERS_OF_SENDER + 1;
 
+    /** A sender may take half of a reserve. */
+    private static final int ONE_SPARE_THREAD = 2;
+
     private static final Sender REHEARSALS = Sender.ofUser("the console");
 
     private static final int CLEARED_AT_ONCE = 5_000;
@@ -74,11 +78,17 @@ public final class SchemaService implements Schemas {
         this.api = new RestApi(parser, bytesMax)
                 .servedBy(new Server(() -> node.views().get().image().clusterId(), version()));
         this.leader = new AtomicReference<>(node.leader());
-        this.checkers = new WorkQueue(pool("schema-checker", CHECKERS), CHECKERS_OF_SENDER, node.steadyMs());
+        this.checkers = new WorkQueue(
+                pool("schema-checker", CHECKERS),
+                new SharedLimit(CHECKERS_OF_SENDER, ONE_SPARE_THREAD),
+                node.steadyMs());
         this.reader = new TopicReader(node, brokers());
         this.catchUps = new CatchUps(node, brokers(), reader, pool("schema-catch-up", 1));
-        this.writer =
-                new TopicWriter(node, brokers(), reader, new WorkQueue(pool("schema-writer", 1), 1, node.steadyMs()));
+        this.writer = new TopicWriter(
+                node,
+                brokers(),
+                reader,
+                new WorkQueue(pool("schema-writer", 1), new SharedLimit(1, 0), node.steadyMs()));
         pool("schema-reader", 1).execute(reader::run);
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.net.share.SharedLimit;
 import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.storage.budget.Sender;
@@ -30,7 +31,7 @@ class WorkQueueTest {
 
     @Test
     void aRequestWaitsOnlyForThePlacesOfAnotherSender() {
-        WorkQueue queue = new WorkQueue(pool, 2, () -> 0);
+        WorkQueue queue = new WorkQueue(pool, new SharedLimit(2, 2), () -> 0);
         List<String> done = new ArrayList<>();
         for (String request : List.of("a1", "a2", "a3", "a4", "a5", "b1")) {
             var unused = queue.submit(Sender.ofUser(request.substring(0, 1)), waiting -> done.add(request));

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.net.share.Claim;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.share.Shares;
 import io.ottla.storage.budget.Sender;
@@ -16,8 +17,6 @@ final class BodyQueue {
     /** The port does not count smaller bodies. */
     static final int SMALL_BYTES = 16 << 10;
 
-    static final int WAITING_MAX = 200;
-
     private static final int KIB = 1 << 10;
     private static final long STALLED_MS = 5_000;
     private static final int WAITS_MAX = 6;
@@ -28,43 +27,15 @@ final class BodyQueue {
     /** Takes half of the port's memory. */
     BodyQueue(long heapBytes, String bodies) {
         this.totalKib = (int) (Math.min(16 << 20, heapBytes / 32) / KIB);
-        this.room = new Shares(totalKib, "KiB for " + bodies);
+        this.room = new Shares(totalKib, totalKib / 4, "KiB for " + bodies);
     }
 
     /** Waits for room. Returns empty if the body goes on without any. */
-    Optional<Shares.Claim> enter(Sender sender, long bytes) throws Refusal, InterruptedException {
+    Optional<Claim> enter(Sender sender, long bytes) throws Refusal {
         if (bytes <= SMALL_BYTES) {
             return Optional.empty();
         }
-        if (room.waitingOf(sender) >= WAITING_MAX) {
-            if (room.isAlone(sender)) {
-                return Optional.empty();
-            }
-            throw room.refusalOf(sender);
-        }
-        Shares.Claim claim = room.claim(sender, (int) Math.min(Math.ceilDiv(bytes, KIB), totalKib / 2));
-        boolean isGranted = false;
-        try {
-            isGranted = await(claim, sender);
-            return isGranted ? Optional.of(claim) : Optional.empty();
-        } finally {
-            if (!isGranted) {
-                claim.close();
-            }
-        }
-    }
-
-    /** Returns false if all holders stall. */
-    private boolean await(Shares.Claim claim, Sender sender) throws Refusal, InterruptedException {
-        for (int waits = 0; waits < WAITS_MAX; waits++) {
-            long returnsBefore = room.returns();
-            if (claim.await(STALLED_MS)) {
-                return true;
-            }
-            if (room.returns() == returnsBefore) {
-                return false;
-            }
-        }
-        throw room.refusalOf(sender);
+        int kib = (int) Math.min(Math.ceilDiv(bytes, KIB), totalKib / 2);
+        return room.awaitWhileMoving(sender, kib, STALLED_MS, WAITS_MAX);
     }
 }

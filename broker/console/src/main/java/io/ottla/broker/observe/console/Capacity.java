@@ -17,12 +17,14 @@ record Capacity(BodyQueue bodies, Shares places, Shares searches, Shares turns, 
 
     /** @param requestsMax the port's limit. With their reserve, the places stay below it */
     static Capacity of(long heapBytes, int requestsMax) {
+        int places = requestsMax * 7 / 9;
+        int streams = Math.min(STREAMS_MAX, requestsMax * 5 / 9);
         return new Capacity(
                 new BodyQueue(heapBytes, "bodies of requests"),
-                new Shares(requestsMax * 7 / 9, "places for requests"),
-                new Shares(1, "search"),
-                new Shares(Weight.TOTAL, "turns"),
+                new Shares(places, places / 4, "places for requests"),
+                new Shares(1, 0, "search"),
+                new Shares(Weight.TOTAL, 2 * Weight.SEARCH.units(), "turns"),
                 new BodyQueue(heapBytes, "responses"),
-                new Shares(Math.min(STREAMS_MAX, requestsMax * 5 / 9), "places for live answers"));
+                new Shares(streams, streams / 4, "places for live answers"));
     }
 }

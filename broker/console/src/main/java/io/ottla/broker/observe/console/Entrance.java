@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.share.Claim;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.session.SessionCookie;
@@ -62,7 +63,7 @@ final class Entrance {
      */
     private final Shares strangers;
 
-    private final Shares checks = new Shares(CHECKS_MAX, "turns to check passwords");
+    private final Shares checks = new Shares(CHECKS_MAX, CHECKS_MAX / 4, "turns to check passwords");
 
     /** Logs in to the broker, and makes the APIs of users. */
     private record UserApis(ClusterClient.Home home, Function<ClusterClient.Home, Api> apis)
@@ -100,7 +101,7 @@ final class Entrance {
             Function<ClusterClient.Home, Api> apis,
             int requestsMax,
             LongSupplier clockMs) {
-        this.strangers = new Shares(requestsMax / 4, "places for logins");
+        this.strangers = new Shares(requestsMax / 4, requestsMax / 16, "places for logins");
         this.users = new Users<>(new PasswordLogins(logins, security), new UserApis(home, apis), clockMs, USERS_MAX);
         this.sessions = new Sessions(security, clockMs);
     }
@@ -146,8 +147,8 @@ final class Entrance {
 
     private void checkStranger(HttpExchange exchange, Check check) throws Refusal, IOException {
         Sender address = Browser.address(exchange);
-        try (Shares.Claim place = strangers.take(address, 1, 0);
-                Shares.Claim turn = checks.take(address, 1, Turn.PATIENCE_MS)) {
+        try (Claim place = strangers.take(address, 1);
+                Claim turn = checks.await(address, 1, Turn.PATIENCE_MS)) {
             if (run(check).isEmpty()) {
                 throw Refusal.wrongLogin();
             }

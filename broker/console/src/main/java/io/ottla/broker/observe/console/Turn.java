@@ -1,9 +1,9 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.share.Claim;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
-import io.ottla.broker.observe.console.share.Shares;
 import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,10 +20,10 @@ final class Turn implements AutoCloseable {
     private final Weight weight;
 
     /** Held for the whole request. */
-    private final List<Shares.Claim> lasting = new ArrayList<>();
+    private final List<Claim> lasting = new ArrayList<>();
 
     /** Held only while the console works, or a few stalled clients would stop it. */
-    private final List<Shares.Claim> working = new ArrayList<>();
+    private final List<Claim> working = new ArrayList<>();
 
     /** Null for a request that is answered before its sender is known. */
     private Sender sender;
@@ -46,19 +46,19 @@ final class Turn implements AutoCloseable {
     }
 
     /** Waits for room for the request's body. */
-    void expectBody(long bytes) throws Refusal, InterruptedException {
+    void expectBody(long bytes) throws Refusal {
         capacity.bodies().enter(sender, bytes).ifPresent(lasting::add);
     }
 
     /** Waits until the requests in progress leave room for this one. */
     void take() throws Refusal {
         if (!isStream) {
-            working.add(capacity.places().take(sender, 1, 0));
+            working.add(capacity.places().take(sender, 1));
         }
         if (weight == Weight.SEARCH) {
-            working.add(capacity.searches().take(sender, 1, PATIENCE_MS));
+            working.add(capacity.searches().await(sender, 1, PATIENCE_MS));
         }
-        working.add(capacity.turns().take(sender, weight.units(), PATIENCE_MS));
+        working.add(capacity.turns().await(sender, weight.units(), PATIENCE_MS));
     }
 
     /** Leaves the turn to others. It may be taken again. */
@@ -68,8 +68,8 @@ final class Turn implements AutoCloseable {
 
     /** Takes the places that a live answer keeps between its lines. */
     void beginStream() throws Refusal {
-        lasting.add(capacity.streams().take(sender, 1, 0));
-        lasting.add(capacity.places().take(sender, 1, 0));
+        lasting.add(capacity.streams().take(sender, 1));
+        lasting.add(capacity.places().take(sender, 1));
         isStream = true;
     }
 
@@ -77,8 +77,8 @@ final class Turn implements AutoCloseable {
      * Sends a part of a response, and pauses. The sender is charged for a large part until the client has read it. The
      * empty part that follows waits for that, and frees the port's memory.
      */
-    void send(HttpExchange exchange, int bytes, Passing part) throws IOException, Refusal, InterruptedException {
-        Optional<Shares.Claim> room =
+    void send(HttpExchange exchange, int bytes, Passing part) throws IOException, Refusal {
+        Optional<Claim> room =
                 sender == null ? Optional.empty() : capacity.responses().enter(sender, bytes);
         try {
             if (isStream) {
@@ -91,7 +91,7 @@ final class Turn implements AutoCloseable {
                 exchange.sendPart(NOTHING);
             }
         } finally {
-            room.ifPresent(Shares.Claim::close);
+            room.ifPresent(Claim::close);
         }
     }
 
@@ -101,8 +101,8 @@ final class Turn implements AutoCloseable {
         release(lasting);
     }
 
-    private static void release(List<Shares.Claim> claims) {
-        claims.reversed().forEach(Shares.Claim::close);
+    private static void release(List<Claim> claims) {
+        claims.reversed().forEach(Claim::close);
         claims.clear();
     }
 }

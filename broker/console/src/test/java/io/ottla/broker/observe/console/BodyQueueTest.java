@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.observe.console.share.Shares;
+import io.ottla.broker.net.share.Claim;
 import io.ottla.storage.budget.Sender;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -19,9 +19,9 @@ class BodyQueueTest {
 
     @Test
     void aLargeBodyWaitsForRoomAndNeitherASmallOneNorAnotherUsersDoes() throws Exception {
-        Shares.Claim first = queue.enter(ANN, MIB).orElseThrow();
+        Claim first = queue.enter(ANN, MIB).orElseThrow();
         assertThat(queue.enter(ANN, MIB)).isPresent();
-        FutureTask<Optional<Shares.Claim>> third = new FutureTask<>(() -> queue.enter(ANN, MIB));
+        FutureTask<Optional<Claim>> third = new FutureTask<>(() -> queue.enter(ANN, MIB));
         Thread thread = Thread.ofPlatform().start(third);
         while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
@@ -29,7 +29,7 @@ class BodyQueueTest {
 
         assertThat(third).isNotDone();
         assertThat(queue.enter(ANN, 1_000)).isEmpty();
-        queue.enter(Sender.ofUser("User:bob"), MIB / 2).orElseThrow().close();
+        queue.enter(Sender.ofUser("User:bob"), MIB / 4).orElseThrow().close();
         first.close();
         assertThat(third.get()).isPresent();
     }

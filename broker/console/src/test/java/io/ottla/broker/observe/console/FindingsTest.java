@@ -83,8 +83,8 @@ class FindingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             800000  | true  | GOOD    | All is well
             850000  | true  | WARNING | The state of broker 1 takes 85 % of its budget
-            999700  | true  | BAD     | There is no memory for new groups, producers or topics on broker 1
-            1500000 | true  | BAD     | There is no memory for new groups, producers or topics on broker 1
+            999700  | true  | BAD     | The state of broker 1 has filled its budget, so the broker refuses more
+            1500000 | true  | BAD     | The state of broker 1 has filled its budget, so the broker refuses more
             1500000 | false | GOOD    | All is well
             """)
     void allIsNotWellWhileTheBudgetRunsOut(long bytes, boolean seesCluster, Level level, String sentence) {

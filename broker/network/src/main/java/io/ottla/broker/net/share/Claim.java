@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReference;
  * A sender's claim to a part of a {@link SharedLimit}. For any thread.
  *
  * <pre>
- *   WAITING ──granted──► IN_LIMIT or IN_RESERVE ──end──► ENDED
- *      └─────────────────withdraw or end───────────────────┘
+ *   WAITING ──granted──► IN_LIMIT or IN_RESERVE ─close─► ENDED
+ *      └─────────────────withdraw or close─────────────────┘
  * </pre>
  */
-public final class Claim {
+public final class Claim implements AutoCloseable {
     enum State {
         WAITING,
         IN_LIMIT,
@@ -57,7 +57,8 @@ public final class Claim {
     }
 
     /** Gives the amount back, or gives up waiting. A second call does nothing. */
-    public void end() {
+    @Override
+    public void close() {
         if (!withdraw()) {
             limit.giveBack(this, state.getAndSet(State.ENDED));
         }

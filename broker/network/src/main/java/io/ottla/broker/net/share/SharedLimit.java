@@ -66,6 +66,10 @@ public final class SharedLimit {
         return senders.largest();
     }
 
+    public long heldBy(Sender sender) {
+        return senders.of(sender);
+    }
+
     private boolean takeFromLimit(Claim claim) {
         long used;
         do {

@@ -48,7 +48,7 @@ class SharedLimitTest {
         }
 
         assertThat(limit.take(OTHER, 2)).isPresent();
-        held.forEach(Claim::end);
+        held.forEach(Claim::close);
         assertThat(limit.take(Sender.withoutLogin("10.0.0.7", "admin-0"), 9)).isPresent();
     }
 
@@ -59,7 +59,7 @@ class SharedLimitTest {
         await(GREEDY, 50);
         Claim late = await(OTHER, 50);
 
-        first.end();
+        first.close();
 
         assertThat(granted).containsExactly(late);
     }
@@ -72,8 +72,8 @@ class SharedLimitTest {
         }
         Claim late = await(Sender.withoutLogin("10.0.0.2", "adminclient-0"), 100);
 
-        first.end();
-        granted.getFirst().end();
+        first.close();
+        granted.getFirst().close();
 
         assertThat(granted).hasSize(2).endsWith(late);
     }
@@ -85,7 +85,7 @@ class SharedLimitTest {
 
         assertThat(limit.take(GREEDY, 30)).isEmpty();
         assertThat(first.keepsOthersWaiting()).isTrue();
-        first.end();
+        first.close();
 
         assertThat(granted).containsExactly(large);
         assertThat(large.keepsOthersWaiting()).isFalse();
@@ -97,7 +97,7 @@ class SharedLimitTest {
         Claim huge = await(GREEDY, 500);
         assertThat(granted).isEmpty();
 
-        first.end();
+        first.close();
 
         assertThat(granted).containsExactly(huge);
     }
@@ -120,8 +120,8 @@ class SharedLimitTest {
         Claim twice = hold(GREEDY, 50);
         hold(GREEDY, 50);
 
-        twice.end();
-        twice.end();
+        twice.close();
+        twice.close();
 
         assertThat(limit.take(GREEDY, 51)).isEmpty();
     }
@@ -144,7 +144,7 @@ class SharedLimitTest {
                         heldMost.accumulateAndGet(held.addAndGet(amount), Math::max);
                         threads.execute(() -> {
                             held.addAndGet(-amount);
-                            given.end();
+                            given.close();
                             ended.countDown();
                         });
                     });

@@ -162,7 +162,9 @@ record SignRules(int brokerId, Sign sign) {
     private Finding memory() {
         Finding finding = sign.amount() < 100
                 ? of(Kind.MEMORY_SHORT, "The state of " + broker() + " takes " + sign.amount() + " % of its budget")
-                : of(Kind.MEMORY_SPENT, "There is no memory for new groups, producers or topics on " + broker());
+                : of(
+                        Kind.MEMORY_SPENT,
+                        "The state of " + broker() + " has filled its budget, so the broker refuses more");
         return MemoryUse.in(sign)
                 .map(use -> explained(finding, use))
                 .orElseGet(() -> finding.because(

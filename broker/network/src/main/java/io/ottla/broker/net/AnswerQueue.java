@@ -1,0 +1,102 @@
+package io.ottla.broker.net;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the answers of one connection, in the order of their requests. Owned by the connection's I/O loop. Other
+ * threads may call only {@link #answered}.
+ */
+final class AnswerQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    private final Connection connection;
+    private final ConnectionLoop loop;
+    private final RequestsInFlight inFlight;
+    private final ResponseWriter writer;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    AnswerQueue(Connection connection, ConnectionLoop loop, RequestsInFlight inFlight, ResponseWriter writer) {
+        this.connection = connection;
+        this.loop = loop;
+        this.inFlight = inFlight;
+        this.writer = writer;
+    }
+
+    /** Tells that one of the requests has been answered. */
+    void answered() {
+        // A shard often answers several requests at once. For example, one fetch of a follower commits the records of
+        // many requests. So an answer waits a moment for the next ones. One system call then sends them all.
+        if (loop.isCurrentThread() && (connection.isInBurst() || inFlight.size() < 2)) {
+            sendAll();
+        } else if (isScheduled.compareAndSet(false, true)) {
+            loop.execute(this::sendScheduled);
+        }
+    }
+
+    private void sendScheduled() {
+        isScheduled.set(false);
+        sendAll();
+    }
+
+    /** Sends the answers that no unanswered request precedes. */
+    void sendAll() {
+        if (loop.isMoving()) {
+            return;
+        }
+        for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
+            conclude(next.answer());
+            next.end();
+        }
+        if (!connection.isInBurst()) {
+            connection.flushAndReadOn();
+        }
+    }
+
+    private void conclude(Answer answer) {
+        switch (answer) {
+            case Answer.Send send -> send(send);
+            case EncodedResponse encoded -> send(encoded);
+            case Answer.Nothing nothing -> mute(nothing.throttleTimeMs());
+            case Answer.Close close -> {
+                if (!connection.isClosed()) {
+                    LOG.info("Closed the connection of {}: {}", connection.info(), close.why());
+                    connection.end();
+                }
+            }
+        }
+    }
+
+    private void send(Answer.Send send) {
+        if (connection.isClosed()) {
+            FileData.discard(send.body());
+            return;
+        }
+        try {
+            writer.write(send.body());
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            LOG.error("Closed the connection of {}: its response could not be written", connection.info(), e);
+            connection.end();
+        }
+        mute(send.throttleTimeMs());
+    }
+
+    private void send(EncodedResponse encoded) {
+        if (connection.isClosed()) {
+            encoded.release();
+        } else {
+            writer.write(encoded);
+            mute(encoded.throttleTimeMs());
+        }
+    }
+
+    private void mute(int throttleTimeMs) {
+        if (throttleTimeMs != 0) {
+            connection.intake().hold();
+            LoopTimers.after(loop.get().eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, connection::endHold);
+        }
+    }
+}
