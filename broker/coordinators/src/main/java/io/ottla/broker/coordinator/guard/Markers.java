@@ -29,6 +29,9 @@ import java.util.Set;
  * coordinators write the markers. They also commit or drop the pending offsets. May be called from any thread.
  */
 public final class Markers implements MarkerWriter {
+    /** A marker is a write to a file, which may have to be opened first. */
+    private static final int MARKERS_IN_A_STEP = 100;
+
     private final Partitions partitions;
     private final Coordinators<?, ?, ?> groups;
     private final LostMarkers lostMarkers;
@@ -51,7 +54,7 @@ public final class Markers implements MarkerWriter {
             byShard.computeIfAbsent(partitions.ownerOf(target), any -> new ArrayList<>())
                     .add(target);
         }
-        byShard.forEach((shard, ofShard) -> send(shard, new OnShard(partitions.tableOf(shard), ofShard, end, answer)));
+        byShard.forEach((shard, ofShard) -> send(shard, new OnShard(shard, ofShard, end, answer)));
     }
 
     private static void send(Shard shard, OnShard message) {
@@ -78,16 +81,19 @@ public final class Markers implements MarkerWriter {
         };
     }
 
-    /** Writes the markers for the partitions of one shard. */
+    /** Writes the markers for the partitions of one shard, in steps. The shard does its other work between them. */
     private final class OnShard implements ShardMessage {
+        private final Shard shard;
         private final PartitionTable table;
         private final List<TopicPartition> targets;
         private final TransactionEnd end;
         private final Answer answer;
         private final Set<TopicPartition> answered = new HashSet<>();
+        private int nextIndex;
 
-        private OnShard(PartitionTable table, List<TopicPartition> targets, TransactionEnd end, Answer answer) {
-            this.table = table;
+        private OnShard(Shard shard, List<TopicPartition> targets, TransactionEnd end, Answer answer) {
+            this.shard = shard;
+            this.table = partitions.tableOf(shard);
             this.targets = targets;
             this.end = end;
             this.answer = answer;
@@ -95,7 +101,8 @@ public final class Markers implements MarkerWriter {
 
         @Override
         public void deliver(ShardTurn turn) {
-            for (TopicPartition target : targets) {
+            int endIndex = Math.min(targets.size(), nextIndex + MARKERS_IN_A_STEP);
+            for (TopicPartition target : targets.subList(nextIndex, endIndex)) {
                 if (followsLostMarker(target, turn)) {
                     tell(target, ErrorCode.NOT_LEADER_OR_FOLLOWER);
                 } else if (target.topic().equals(groups.topic())) {
@@ -103,6 +110,11 @@ public final class Markers implements MarkerWriter {
                 } else {
                     writeToLog(target, turn);
                 }
+            }
+            nextIndex = endIndex;
+            if (nextIndex < targets.size()) {
+                // The writes take place at the end of the burst, so the next step must not join this burst.
+                turn.atEndOfBurst(ended -> shard.sendEvenIfFull(this));
             }
         }
 

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class Occupancy {
     private static final Logger LOG = LoggerFactory.getLogger(Occupancy.class);
     private static final int CHECKS_BETWEEN_WARNINGS = 60;
-    private static final long GARBAGE_BYTES = 24 << 20;
+    private static final long GARBAGE_BYTES = 12 << 20;
 
     private final HttpLimits limits;
 
@@ -85,6 +85,10 @@ final class Occupancy {
         waitsFromNow(newcomer);
         if (seats.size() > limits.connectionsMax()) {
             evict(firstToGiveWay(), limits.noConnection());
+        }
+        if (waiting.size() > limits.waitingOfSender()) {
+            // The objects of a stalled connection outlive the young generation.
+            HeapGarbage.collectIfGrownBy(GARBAGE_BYTES);
         }
     }
 
@@ -237,7 +241,5 @@ final class Occupancy {
         }
         remove(stalled);
         stalled.evict(why);
-        // The objects of a stalled connection outlive the young generation.
-        HeapGarbage.collectIfGrownBy(GARBAGE_BYTES);
     }
 }

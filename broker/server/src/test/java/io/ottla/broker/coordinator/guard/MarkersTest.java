@@ -12,13 +12,17 @@ import io.ottla.broker.coordinator.runtime.DiaryTopic;
 import io.ottla.broker.coordinator.transaction.MarkerWriter.Marker;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.shard.Shard;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +37,9 @@ class MarkersTest {
 
     private final SimulatedBroker broker = SimulatedBroker.start(2);
     private final Requests requests = new Requests(broker);
-    private final Transactions transactions = new Transactions(
-            requests, new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers()));
+    private final Markers markers =
+            new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers());
+    private final Transactions transactions = new Transactions(requests, markers);
 
     @BeforeEach
     void createTopic() {
@@ -65,6 +70,27 @@ class MarkersTest {
                 .containsEntry(partition(1), ErrorCode.NONE)
                 .containsEntry(partition(2), ErrorCode.NONE)
                 .containsEntry(nowhere, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    @Test
+    void aShardHandlesOtherMessagesBetweenTheMarkersOfAWideTransaction() {
+        broker.createTopic("wide", 500);
+        List<TopicPartition> wide = IntStream.range(0, 500)
+                .mapToObj(index -> new TopicPartition("wide", index))
+                .toList();
+        Shard shard = broker.service.partitions().ownerOf(wide.getFirst());
+        List<TopicPartition> ofShard = wide.stream()
+                .filter(name -> broker.service.partitions().ownerOf(name) == shard)
+                .toList();
+        List<ErrorCode> answers = new ArrayList<>();
+        List<Integer> answersBeforeOtherWork = new ArrayList<>();
+
+        markers.write(Transactions.commit(ONE, 1), ofShard, (name, error) -> answers.add(error));
+        shard.send(turn -> turn.atEndOfBurst(end -> shard.send(next -> answersBeforeOtherWork.add(answers.size()))));
+        broker.settle();
+
+        assertThat(answersBeforeOtherWork.getFirst()).isLessThanOrEqualTo(100);
+        assertThat(answers).hasSameSizeAs(ofShard).containsOnly(ErrorCode.NONE);
     }
 
     /**
