@@ -303,7 +303,8 @@ public final class NodeStart {
                                         ? sasl.logins().plainUsers().keySet()
                                         : Set.of()),
                         broker::declarations),
-                settings.consoleWrites());
+                settings.consoleWrites(),
+                node.budget()::usedBytes);
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "localhost"

@@ -26,6 +26,8 @@ import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.observe.lag.OwnQueues;
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
@@ -94,6 +96,7 @@ final class Api {
     private final Supplier<Declarations> declarations;
     private final Metrics metrics;
     private final Writes writes;
+    private final Copies.Copy copy;
     private final Watch watch;
     private final Checkups checkups;
     private final SharedAnswers shared;
@@ -121,10 +124,17 @@ final class Api {
         this.metrics = own.metrics();
         this.writes = writes;
         this.clockMs = clockMs;
-        this.checkups = new Checkups(known -> Checkups.survey(home, known), threads, clockMs);
-        this.watch = new Watch(home, own.metrics(), threads, clockMs, copies.newCopy(checkups::forget));
+        this.checkups = new Checkups(this::survey, threads, clockMs);
+        this.copy = copies.newCopy(checkups::forget);
+        this.watch = new Watch(home, own.metrics(), threads, clockMs, copy);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
+    }
+
+    /** A survey takes nearly as much memory for the groups as the copy does. */
+    private ClusterState survey(Snapshot known) throws IOException, InterruptedException {
+        return Checkups.survey(
+                home, known, copy.isCut() ? Survey.Purpose.STATUS_WITHOUT_GROUPS : Survey.Purpose.STATUS);
     }
 
     /**

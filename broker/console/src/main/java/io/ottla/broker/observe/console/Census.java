@@ -78,7 +78,11 @@ final class Census implements AutoCloseable {
     /** @throws IOException when this console's own broker does not answer */
     Snapshot take(long nowMs) throws IOException {
         unreachable.values().removeIf(silence -> silence.untilMs() <= nowMs);
-        MetadataResponse metadata = copy.list(() -> Topics.all(client), Census::bytesOf);
+        MetadataResponse metadata = copy.list(() -> {
+            MetadataResponse all = Topics.all(client);
+            copy.addTopics(bytesOf(all));
+            return all;
+        });
         Map<TopicPartition, Long> ends = ends(metadata, nowMs);
         endOffsets.add(nowMs, ends);
         boolean isRefused = !sight.hasCluster() && !sight.equals(Snapshot.Sight.UNKNOWN);

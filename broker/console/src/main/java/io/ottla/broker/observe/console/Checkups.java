@@ -70,7 +70,8 @@ final class Checkups {
     }
 
     /** Surveys the cluster as the console's user. The own broker is asked where it is bound. */
-    static ClusterState survey(ClusterClient.Home home, Snapshot known) throws IOException, InterruptedException {
+    static ClusterState survey(ClusterClient.Home home, Snapshot known, Survey.Purpose purpose)
+            throws IOException, InterruptedException {
         PeerAddress own = known.addressOf(home.brokerId())
                 .orElse(new PeerAddress(
                         home.address().getHostString(), home.address().getPort()));
@@ -82,7 +83,7 @@ final class Checkups {
         try (BrokerConnection broker = dialer.connect(own)) {
             entry = Entry.ask(own, broker);
         }
-        return new Survey(dialer, entry, Survey.Purpose.STATUS, ClientClock.REAL).take();
+        return new Survey(dialer, entry, purpose, ClientClock.REAL).take();
     }
 
     /** @throws IOException when the console's own broker does not answer */

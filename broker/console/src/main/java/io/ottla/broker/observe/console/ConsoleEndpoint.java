@@ -67,7 +67,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Optional<SaslSettings> logins;
     private final Capacity capacity;
     private final LiveAnswers live;
-    private final Copies copies = new Copies(Runtime.getRuntime().maxMemory());
 
     /**
      * A census asks the brokers hundreds of times. On a virtual thread, it would wait each time behind the requests of
@@ -83,7 +82,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final AtomicReference<Api> api = new AtomicReference<>();
 
     /** @param entrance empty for a broker without logins */
-    private record Serving(ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance) {}
+    private record Serving(
+            ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance, Copies copies) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -159,9 +159,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
      *
      * @param listener the local address of the listener that the console uses
      * @param security returns the cluster's current users
+     * @param stateBytes the part of the node's budget for state that is in use
      */
     public void serve(
-            int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security, OwnFacts own, Writes allowed) {
+            int brokerId,
+            InetSocketAddress listener,
+            Supplier<SecurityImage> security,
+            OwnFacts own,
+            Writes allowed,
+            LongSupplier stateBytes) {
         if (allowed.includes(Writes.ALL)
                 && logins.isEmpty()
                 && !address().getAddress().isLoopbackAddress()) {
@@ -174,7 +180,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         Optional<Entrance> entrance =
                 logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
-        serving.set(new Serving(known, own, allowed, entrance));
+        serving.set(new Serving(
+                known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -326,7 +333,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api newApi(ClusterClient.Home home) {
-        return new Api(home, serving.get().own(), serving.get().writes(), watches, clockMs, copies);
+        return new Api(
+                home,
+                serving.get().own(),
+                serving.get().writes(),
+                watches,
+                clockMs,
+                serving.get().copies());
     }
 
     private Serving serving() throws Refusal {

@@ -6,6 +6,7 @@ import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
@@ -13,6 +14,7 @@ import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.SkippedAnswerException;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -20,6 +22,7 @@ import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +56,12 @@ final class GroupCensus implements AutoCloseable {
     private static final int MEMBER_BYTES = 300;
     private static final int ASSIGNED_BYTES = 32;
 
+    /** A group has about 30 bytes in a response to ListGroups, and takes 900 in a copy if it has one offset. */
+    private static final int COPIED_PER_LISTED_BYTE = 30;
+
+    /** A decoded response to OffsetFetch takes up to this many times its bytes. */
+    private static final int DECODED_PER_BYTE = 8;
+
     private final Copies.Copy copy;
     private final ClusterClient client;
     private final LagAges ages;
@@ -65,6 +74,9 @@ final class GroupCensus implements AutoCloseable {
     private final Set<String> refused = new HashSet<>();
 
     private long refusedSinceMs;
+
+    /** The reason why the present census leaves some groups out; empty if it has all. */
+    private String missing = "";
 
     /** @param missing the reason why some groups are left out; empty if none is */
     record Found(Map<String, Snapshot.Group> groups, String missing) {}
@@ -85,7 +97,7 @@ final class GroupCensus implements AutoCloseable {
         Map<Uuid, String> names = new HashMap<>();
         topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
         Map<String, Snapshot.Group> groups = new TreeMap<>();
-        String missing = "";
+        missing = "";
         ages.begin(nowMs);
         obstacles.begin(nowMs);
         if (nowMs - refusedSinceMs >= REFUSED_MS) {
@@ -95,6 +107,8 @@ final class GroupCensus implements AutoCloseable {
         for (int broker : brokers) {
             try {
                 describe(broker, names, topics, groups);
+            } catch (Copies.NoRoomException | SkippedAnswerException e) {
+                missing = copy.noRoom().getMessage();
             } catch (IOException e) {
                 missing = "broker " + broker + " does not describe its groups: " + e.getMessage();
             }
@@ -114,7 +128,7 @@ final class GroupCensus implements AutoCloseable {
             throws IOException {
         Map<String, List<GroupMembers.Member>> members = new HashMap<>();
         Map<String, Groups.Listed> sharing = new TreeMap<>();
-        List<Groups.Listed> listed = copy.list(() -> available(Groups.list(client, broker)), GroupCensus::bytesOf);
+        List<Groups.Listed> listed = copy.list(() -> list(broker));
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, listed)) {
             members.putAll(members(broker, some, topics));
             List<String> committing = some.stream()
@@ -142,6 +156,23 @@ final class GroupCensus implements AutoCloseable {
                 groups.put(id, new Snapshot.Group(sharing.get(id), broker, members.getOrDefault(id, List.of()), own));
             }
         }
+    }
+
+    /** Lists only the groups with members if all do not fit. These groups come first in any case. */
+    private List<Groups.Listed> list(int broker) throws IOException {
+        BrokerCalls limited = client.skippingAnswersAbove(copy.roomBytes() / COPIED_PER_LISTED_BYTE);
+        List<Groups.Listed> listed;
+        try {
+            listed = available(Groups.list(limited, broker));
+        } catch (SkippedAnswerException tooMany) {
+            missing =
+                    "those without members are left out, since " + copy.noRoom().getMessage();
+            listed = available(Groups.listWithMembers(limited, broker));
+        }
+        copy.add(bytesOf(listed));
+        return listed.stream()
+                .sorted(Comparator.comparing(Groups.Listed::isEmpty))
+                .toList();
     }
 
     private static long bytesOf(List<Groups.Listed> groups) {
@@ -181,7 +212,7 @@ final class GroupCensus implements AutoCloseable {
                 var shown = group.members().stream()
                         .map(member -> visible(member, topics))
                         .toList();
-                shown.forEach(member -> copy.add(bytesOf(member)));
+                copy.add(shown.stream().mapToLong(GroupCensus::bytesOf).sum());
                 members.put(group.id(), reply.isForbidden() ? null : shown);
             }
         }
@@ -213,7 +244,8 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /** Returns a share group's start offset in each partition. Its lag counts only the records that are not done. */
-    private List<Position> backlogs(String group, List<GroupOffsets.Row> rows, Map<String, Snapshot.Topic> topics) {
+    private List<Position> backlogs(String group, List<GroupOffsets.Row> rows, Map<String, Snapshot.Topic> topics)
+            throws IOException {
         List<Position> positions = new ArrayList<>();
         for (GroupOffsets.Row row : rows) {
             TopicPartition name = row.offset().partition();
@@ -243,7 +275,8 @@ final class GroupCensus implements AutoCloseable {
         OffsetFetchRequest request = GroupOffsets.commits(groups);
         request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
         Map<String, List<Position>> committed = new HashMap<>();
-        var answer = GroupOffsets.in(client.ask(broker, request, OffsetFetchResponse.class));
+        BrokerCalls limited = client.skippingAnswersAbove(copy.roomBytes() / DECODED_PER_BYTE);
+        var answer = GroupOffsets.in(limited.ask(broker, request, OffsetFetchResponse.class));
         for (String group : answer.keySet()) {
             Map<TopicPartition, Long> offsets = new TreeMap<>();
             for (GroupOffsets.Row row : available(answer.get(group))) {
@@ -263,7 +296,7 @@ final class GroupCensus implements AutoCloseable {
 
     /** Returns a group's offset and lag in each partition. */
     private List<Position> positions(
-            String group, Map<TopicPartition, Long> committed, Map<String, Snapshot.Topic> topics) {
+            String group, Map<TopicPartition, Long> committed, Map<String, Snapshot.Topic> topics) throws IOException {
         List<Position> positions = new ArrayList<>();
         committed.forEach((partition, offset) -> {
             if (offset >= 0) {

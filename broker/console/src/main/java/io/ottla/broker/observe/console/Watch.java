@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes a {@link View} each second while the console is in use. Any thread may call {@link #view}. The call starts a
- * thread that takes the views, unless one runs already. That thread ends ten seconds after the last call. It
- * drops its views and begins again if it must take turns with others: see {@link Copies}.
+ * thread that takes the views, unless one runs already. That thread ends ten seconds after the last call.
  */
 final class Watch {
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
@@ -38,9 +37,6 @@ final class Watch {
     private static final long IDLE_MS = 10_000;
     private static final long PATIENCE_MS = 20_000;
     private static final long STUCK_CHECK_MS = 2_000;
-
-    /** While other users wait for memory, a copy is kept for this time after its first view. */
-    private static final long TURN_MS = 3_000;
 
     private static final int OPEN_TOPICS_MAX = 20;
 
@@ -150,7 +146,7 @@ final class Watch {
                 throw Refusal.unavailable("the console could not look at the broker: try again");
             }
         }
-        throw Refusal.unavailable(copy.isWaiting() ? copy.limit() : "the broker does not answer");
+        throw Refusal.unavailable("the broker does not answer");
     }
 
     private View emptyView() {
@@ -159,12 +155,8 @@ final class Watch {
 
     private void run() {
         do {
-            try {
-                while (isWanted() && watchForOneTurn()) {
-                    // Viewers wait for the next turn.
-                    latest.updateAndGet(shown -> shown.isDone() ? new CompletableFuture<>() : shown);
-                    copy.drop();
-                }
+            try (Census census = new Census(home, copy)) {
+                watch(census);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
@@ -179,38 +171,23 @@ final class Watch {
         } while (isWanted() && isRunning.compareAndSet(false, true));
     }
 
-    /** Returns true if the copy must make room for those of other users. */
-    private boolean watchForOneTurn() throws InterruptedException {
-        copy.awaitTurn();
-        try (Census census = new Census(home, copy)) {
-            return watch(census);
-        } catch (Copies.NoRoomException e) {
-            LOG.debug("The console's copies of the cluster's state do not fit together", e);
-            return true;
-        }
-    }
-
     private boolean isWanted() {
         // The last call seems to be in the future if the clock was set back.
         return Math.abs(clockMs.getAsLong() - askedAtMs.get()) < IDLE_MS;
     }
 
-    /** Takes views until there are no more viewers, or until the clock is set back. Returns true if it gives way before. */
-    private boolean watch(Census census) throws InterruptedException {
+    /** Takes views until there are no more viewers, or until the clock is set back. */
+    private void watch(Census census) throws InterruptedException {
         Traffic traffic = new Traffic(metrics, home.answerBytes());
         View view = emptyView();
         long censusDueMs = 0;
         long tookBeforeMs = 0;
         long lastMs = 0;
-        long turnEndMs = Long.MAX_VALUE;
         while (isWanted()) {
             long nowMs = clockMs.getAsLong();
             if (nowMs < lastMs) {
                 // All times that the census and the traffic remember are in the future now. The next watch has none.
-                return false;
-            }
-            if (nowMs >= turnEndMs && copy.givesWay()) {
-                return true;
+                return;
             }
             lastMs = nowMs;
             traffic.read(nowMs);
@@ -225,11 +202,11 @@ final class Watch {
                     openTopics.values().removeIf(askedMs -> Math.abs(nowMs - askedMs) > OPEN_MS);
                     snapshot = census.renewEnds(nowMs, snapshot, openTopics.keySet());
                 }
+            } catch (Copies.NoRoomException e) {
+                problem = "The topics cannot be shown: " + e.getMessage();
             } catch (IOException e) {
                 LOG.debug("The console could not ask its broker", e);
                 problem = NO_ANSWER + e.getMessage();
-            } catch (Copies.NoRoomException e) {
-                throw e;
             } catch (RuntimeException e) {
                 LOG.debug("The console could not read its broker's answers", e);
                 problem = "The console has failed, so its facts are outdated: " + e;
@@ -240,11 +217,9 @@ final class Watch {
                 tookBeforeMs = tookMs;
             }
             view = view.next(snapshot, traffic.points(), traffic.errors(), problem);
-            turnEndMs = Math.min(turnEndMs, clockMs.getAsLong() + TURN_MS);
             show(view);
             TimeUnit.MILLISECONDS.sleep(Math.clamp(nowMs + INTERVAL_MS - clockMs.getAsLong(), 1, INTERVAL_MS));
         }
-        return false;
     }
 
     /** The time between the beginnings of two censuses, if one takes {@code tookMs}. */

@@ -147,7 +147,7 @@ class FindingsTest {
                 Writes.NONE,
                 neverRun -> {},
                 () -> 0,
-                new Copies(Long.MAX_VALUE));
+                new Copies(Long.MAX_VALUE, () -> 0));
 
         assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
     }

@@ -11,11 +11,14 @@ import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,7 +31,7 @@ class CensusTest {
     private static final List<String> OPEN = List.of("t", "deleted");
 
     static Census census(Ottla broker) {
-        return new Census(home(broker), new Copies(Long.MAX_VALUE).newCopy());
+        return new Census(home(broker), new Copies(Long.MAX_VALUE, () -> 0).newCopy());
     }
 
     static ClusterClient.Home home(Ottla broker) {
@@ -79,6 +82,35 @@ class CensusTest {
             assertThat(Pages.topics(view, Query.parse("internal"), name -> false)
                             .toString())
                     .contains("\"groupsMissing\":", "\"readerCount\":null");
+        }
+    }
+
+    @Test
+    void groupsWithoutMembersAreLeftOutIfAllDoNotFit() throws Exception {
+        try (Ottla broker = Ottla.start();
+                var member = new KafkaConsumer<>(
+                        Map.of("bootstrap.servers", broker.bootstrapServers(), "group.id", "live"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            Traffic.produce(broker);
+            for (int index = 0; index < 20; index++) {
+                Traffic.commit(broker, "idle-" + "x".repeat(500) + index, 0);
+            }
+            member.subscribe(List.of("t"));
+            while (member.assignment().isEmpty()) {
+                member.poll(Duration.ofMillis(20));
+            }
+            Copies.Copy copy = new Copies(1 << 20, () -> 0).newCopy();
+
+            try (Census small = new Census(home(broker), copy);
+                    Census large = census(broker)) {
+                Snapshot cut = copy.gather(() -> small.take(1_000));
+
+                assertThat(cut.groups()).containsOnlyKeys("live");
+                assertThat(cut.groupsMissing()).contains("without members", "OTTLA_HEAP");
+                assertThat(copy.isCut()).isTrue();
+                assertThat(large.take(1_000).groups()).hasSize(21);
+            }
         }
     }
 

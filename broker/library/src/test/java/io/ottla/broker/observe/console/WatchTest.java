@@ -7,7 +7,6 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.MetricsRegistry;
-import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("full")
 class WatchTest {
     private static final long LONGER_THAN_A_WATCH_WAITS_FOR_VIEWERS_MS = 11_000;
-    private static final long LONGER_THAN_A_TURN_MS = 4_000;
     private static final long AN_HOUR_MS = 3_600_000;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -38,10 +36,6 @@ class WatchTest {
     private final BlockingQueue<Future<?>> runs = new LinkedBlockingQueue<>();
 
     private Watch watch(Ottla broker, ExecutorService threads) {
-        return watch(broker, threads, new Copies(Long.MAX_VALUE).newCopy());
-    }
-
-    private Watch watch(Ottla broker, ExecutorService threads, Copies.Copy copy) {
         Endpoint at = broker.endpoints().getFirst();
         Metrics metrics = broker.metrics();
         return new Watch(
@@ -49,7 +43,7 @@ class WatchTest {
                 metrics,
                 task -> runs.add(threads.submit(task)),
                 clockMs::get,
-                copy);
+                new Copies(Long.MAX_VALUE, () -> 0).newCopy());
     }
 
     @Test
@@ -105,46 +99,6 @@ class WatchTest {
     }
 
     @Test
-    void usersWhoseCopiesDoNotFitTogetherTakeTurns() throws Exception {
-        try (Ottla broker = Ottla.start();
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Traffic.produce(broker);
-            Copies tiny = new Copies(0);
-            Copies.Copy firstCopy = tiny.newCopy();
-            Copies.Copy secondCopy = tiny.newCopy();
-            Watch first = watch(broker, threads, firstCopy);
-            Watch second = watch(broker, threads, secondCopy);
-            try {
-                assertThat(first.view().snapshot().topics()).containsKey("t");
-                assertServedInTurn(threads.submit(second::view), secondCopy);
-                assertServedInTurn(threads.submit(() -> viewAfterWait(first, firstCopy)), firstCopy);
-            } finally {
-                threads.shutdownNow();
-            }
-        }
-    }
-
-    private static View viewAfterWait(Watch watch, Copies.Copy copy) throws Exception {
-        awaitWaiting(copy);
-        return watch.view();
-    }
-
-    private void assertServedInTurn(Future<View> view, Copies.Copy copy) throws Exception {
-        awaitWaiting(copy);
-        assertThat(view).isNotDone();
-        clockMs.addAndGet(LONGER_THAN_A_TURN_MS);
-        assertThat(view.get().snapshot().takenAtMs()).isEqualTo(clockMs.get());
-    }
-
-    private static void awaitWaiting(Copies.Copy copy) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        while (!copy.isWaiting()) {
-            assertThat(System.nanoTime()).as("deadline").isLessThan(deadlineNs);
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
-    }
-
-    @Test
     void aSlowCensusIsRarerButNeverByMuch() {
         assertThat(Watch.censusIntervalMs(1)).isEqualTo(1_000);
         assertThat(Watch.censusIntervalMs(10)).isEqualTo(4_000);
@@ -168,7 +122,7 @@ class WatchTest {
                     }
                     return clockMs.get();
                 },
-                new Copies(Long.MAX_VALUE).newCopy());
+                new Copies(Long.MAX_VALUE, () -> 0).newCopy());
         assertThatThrownBy(watch::view).isInstanceOf(Refusal.class).hasMessageContaining("could not look");
     }
 }

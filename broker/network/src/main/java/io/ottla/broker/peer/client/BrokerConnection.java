@@ -165,6 +165,17 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         keptBytesMax = (int) Math.min(bytes, ANSWER_BYTES_MAX);
     }
 
+    /** Sends one request whose answer ends in a {@link SkippedAnswerException} if it is larger. */
+    ApiMessage sendSkippingAbove(long bytes, Call call) throws IOException {
+        int before = keptBytesMax;
+        skipAnswersAbove(bytes);
+        try {
+            return send(ANY, call);
+        } finally {
+            keptBytesMax = before;
+        }
+    }
+
     /** Sends each request to this broker, whatever the id. */
     @Override
     public ApiMessage send(int brokerId, Call call) throws IOException {

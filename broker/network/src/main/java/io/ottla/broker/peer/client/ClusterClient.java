@@ -77,8 +77,16 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
 
     @Override
     public ApiMessage send(int brokerId, Call call) throws IOException {
-        boolean isHome = brokerId == ANY || brokerId == home.brokerId();
-        return connections.send(isHome ? homeAddress : connections.addressOf(brokerId), call);
+        return connections.send(addressOf(brokerId), call);
+    }
+
+    /** The same calls, but a larger answer ends in a {@link SkippedAnswerException}, and takes no memory. */
+    public BrokerCalls skippingAnswersAbove(long bytes) {
+        return (brokerId, call) -> connections.sendSkippingAbove(Math.max(0, bytes), addressOf(brokerId), call);
+    }
+
+    private PeerAddress addressOf(int brokerId) throws IOException {
+        return brokerId == ANY || brokerId == home.brokerId() ? homeAddress : connections.addressOf(brokerId);
     }
 
     @Override

@@ -15,6 +15,8 @@ import java.util.function.IntFunction;
 /** Finds, lists and deletes groups of all types. See also {@link GroupMembers} and {@link GroupOffsets}. */
 public final class Groups {
     private static final int FIRST_VERSION_WITH_MANY_KEYS = 4;
+    private static final List<String> STATES_WITH_MEMBERS =
+            List.of("Stable", "PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "NotReady");
 
     private Groups() {}
 
@@ -22,6 +24,10 @@ public final class Groups {
     public record Listed(String id, String type, String state) {
         public boolean isShare() {
             return type.equalsIgnoreCase("share");
+        }
+
+        public boolean isEmpty() {
+            return state.equalsIgnoreCase("empty");
         }
     }
 
@@ -43,6 +49,12 @@ public final class Groups {
     /** Lists the groups that a broker coordinates. */
     public static Reply<List<Listed>> list(BrokerCalls brokers, int coordinator) throws IOException {
         return in(brokers.ask(coordinator, new ListGroupsRequest(), ListGroupsResponse.class));
+    }
+
+    /** Lists a broker's groups without those in the state Empty, which are often most. */
+    public static Reply<List<Listed>> listWithMembers(BrokerCalls brokers, int coordinator) throws IOException {
+        var request = new ListGroupsRequest().statesFilter(STATES_WITH_MEMBERS);
+        return in(brokers.ask(coordinator, request, ListGroupsResponse.class));
     }
 
     public static Reply<List<Listed>> in(ListGroupsResponse answer) {

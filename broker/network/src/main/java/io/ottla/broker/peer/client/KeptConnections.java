@@ -46,21 +46,36 @@ public final class KeptConnections implements AutoCloseable {
     }
 
     public ApiMessage send(PeerAddress address, BrokerCalls.Call call) throws IOException {
+        return send(address, call, connection -> connection.send(BrokerCalls.ANY, call));
+    }
+
+    /** @throws SkippedAnswerException if the answer has more than {@code bytes} */
+    ApiMessage sendSkippingAbove(long bytes, PeerAddress address, BrokerCalls.Call call) throws IOException {
+        return send(address, call, connection -> connection.sendSkippingAbove(bytes, call));
+    }
+
+    private interface Sending {
+        ApiMessage over(BrokerConnection connection) throws IOException;
+    }
+
+    private ApiMessage send(PeerAddress address, BrokerCalls.Call call, Sending sending) throws IOException {
         boolean isKept = open.containsKey(address);
         if (!isKept) {
             open.put(address, dialer.connect(address));
         }
         try {
-            ApiMessage answer = open.get(address).send(BrokerCalls.ANY, call);
+            ApiMessage answer = sending.over(open.get(address));
             if (answer instanceof MetadataResponse metadata) {
                 learn(metadata);
             }
             return answer;
+        } catch (SkippedAnswerException large) {
+            throw large;
         } catch (IOException | MalformedMessage broken) {
             open.remove(address).close();
             // A broker may close an idle connection. One that hangs would only cost the timeout again.
             if (isKept && call.mayRepeat() && !(broken instanceof SocketTimeoutException)) {
-                return send(address, call);
+                return send(address, call, sending);
             }
             throw broken;
         }

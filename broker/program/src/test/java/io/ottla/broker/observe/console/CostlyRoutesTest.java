@@ -65,10 +65,17 @@ class CostlyRoutesTest {
         node.fill();
         console = URI.create(node.console());
         producer = node.producer("modest", Map.of("retries", 0, "enable.idempotence", false));
-        var login = ask("/login", "{\"name\":\"modest\",\"password\":\"" + CrowdedNode.PASSWORD + "\"}");
-        cookie = login.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
+        logIn("admin");
         ask("/api/subjects?apply", "{\"subject\":\"topic-0-value\",\"schema\":\"" + CostlyRoutes.SCHEMA + "\"}");
-        assertThat(ask("/api/groups", null).body()).contains("\"found\":" + (CrowdedNode.GROUPS + 1));
+        producer.send(new ProducerRecord<>("calm", "record")).get();
+        node.fillBudget();
+        logIn("modest");
+        assertThat(ask("/api/groups", null).body()).contains("\"found\":1,");
+    }
+
+    private void logIn(String user) throws IOException, InterruptedException {
+        var login = ask("/login", "{\"name\":\"" + user + "\",\"password\":\"" + CrowdedNode.PASSWORD + "\"}");
+        cookie = login.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
     }
 
     @AfterAll

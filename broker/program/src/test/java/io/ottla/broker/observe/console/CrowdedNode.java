@@ -23,6 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,19 +54,24 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** For tests: a node in a process of its own, with the default heap and much state. Its users may do everything. */
+/**
+ * For tests: a node in a process of its own, with the default heap and a full budget for state. The users "greedy" and
+ * "admin" may do everything. The user "modest" has three topics and a group.
+ */
 final class CrowdedNode implements AutoCloseable {
     static final String PASSWORD = "sesame";
-    static final int GROUPS = Integer.getInteger("console.groups", 100_000);
+    private static final int GROUPS_MAX = Integer.getInteger("console.groups", Integer.MAX_VALUE);
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final Pattern READY = Pattern.compile(" ready at (\\S+):(\\d+), console at ([^\\s,]+)");
+    private static final int FILLERS = 16;
     private static final int TOPICS = 5_000;
     private static final int WIDE_PARTITIONS = 1_000;
 
     private final Path log;
     private final Process process;
     private String console;
+    private Uuid wideId;
     private InetSocketAddress address;
 
     CrowdedNode(Path folder) throws IOException {
@@ -82,9 +91,9 @@ final class CrowdedNode implements AutoCloseable {
                         "security.inter.broker.protocol=SASL_PLAINTEXT",
                         "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512",
                         "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + PLAIN
-                                + "user_greedy=\"sesame\" user_modest=\"sesame\";",
+                                + "user_greedy=\"sesame\" user_modest=\"sesame\" user_admin=\"sesame\";",
                         "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                        "super.users=User:greedy;User:modest",
+                        "super.users=User:greedy;User:admin",
                         "ottla.console.listener=localhost:0",
                         "ottla.console.writes=admin",
                         "ottla.schemas.listener=localhost:0")
@@ -156,6 +165,7 @@ final class CrowdedNode implements AutoCloseable {
                         .get();
             }
             addRules(admin);
+            addRightsOfModest(admin);
             addMessages();
             admin.alterConsumerGroupOffsets(
                             "wide",
@@ -166,17 +176,37 @@ final class CrowdedNode implements AutoCloseable {
                                             index -> new OffsetAndMetadata(0))))
                     .all()
                     .get();
-            Uuid wide = admin.describeTopics(List.of("wide"))
+            wideId = admin.describeTopics(List.of("wide"))
                     .allTopicNames()
                     .get()
                     .get("wide")
                     .topicId();
-            IntStream.range(0, 4).parallel().forEach(part -> addGroups(wide, part, 4));
+        }
+    }
+
+    /** Adds groups until the node refuses them. Called last. */
+    void fillBudget() throws InterruptedException, ExecutionException {
+        try (ExecutorService threads = Executors.newFixedThreadPool(FILLERS)) {
+            for (Future<?> filler : IntStream.range(0, FILLERS)
+                    .mapToObj(part -> threads.submit(() -> addGroups(wideId, part, FILLERS)))
+                    .toList()) {
+                filler.get();
+            }
         }
     }
 
     private static NewTopic topic(String name, int partitions) {
         return new NewTopic(name, partitions, (short) 1);
+    }
+
+    private static void addRightsOfModest(Admin admin) throws Exception {
+        var all = new AccessControlEntry("User:modest", "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        List<AclBinding> rights = new ArrayList<>();
+        for (String topic : List.of("calm", "wide", "topic-1")) {
+            rights.add(new AclBinding(new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL), all));
+        }
+        rights.add(new AclBinding(new ResourcePattern(ResourceType.GROUP, "wide", PatternType.LITERAL), all));
+        admin.createAcls(rights).all().get();
     }
 
     private static void addRules(Admin admin) throws Exception {
@@ -228,7 +258,7 @@ final class CrowdedNode implements AutoCloseable {
         var login = new PasswordLogin(SaslMechanism.PLAIN, new Credentials("greedy", PASSWORD));
         var topicId = new io.ottla.wire.io.Uuid(topic.getMostSignificantBits(), topic.getLeastSignificantBits());
         try (BrokerConnection broker = BrokerConnection.to(address, socket -> socket, Optional.of(login), 60_000)) {
-            for (int group = part; group < GROUPS; group += parts) {
+            for (int group = part; group < GROUPS_MAX; group += parts) {
                 var partition = new OffsetCommitRequestPartition()
                         .partitionIndex(group % WIDE_PARTITIONS)
                         .committedOffset(group % 19);
@@ -247,6 +277,9 @@ final class CrowdedNode implements AutoCloseable {
                             .getFirst()
                             .errorCode());
                 } while (error.isRetriable());
+                if (error == ErrorCode.POLICY_VIOLATION) {
+                    return;
+                }
                 assertThat(error).as("group " + group).isEqualTo(ErrorCode.NONE);
             }
         } catch (IOException e) {

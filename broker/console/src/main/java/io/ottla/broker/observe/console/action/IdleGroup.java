@@ -2,8 +2,10 @@ package io.ottla.broker.observe.console.action;
 
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
@@ -12,21 +14,47 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A group without members, at its coordinator. If a member joins meanwhile, the coordinator refuses new offsets. */
 record IdleGroup(GroupOffsets group) {
+    private static final List<String> TYPES = List.of("classic", "consumer", "share", "streams");
+
+    /** A type may be turned off, and only classic groups may have an empty id. */
+    private static final Set<ErrorCode> OF_OTHER_TYPE =
+            Set.of(ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.UNSUPPORTED_VERSION, ErrorCode.INVALID_GROUP_ID);
+
     static IdleGroup find(BrokerCalls client, String id) throws IOException, Refusal {
         int coordinator = Refusal.check("group " + id, Groups.coordinatorOf(client, id));
-        Groups.Listed listed = Refusal.check("group " + id, Groups.list(client, coordinator)).stream()
-                .filter(one -> one.id().equals(id))
-                .findAny()
-                .orElseThrow(() -> Refusal.notFound("there is no group " + id));
-        if (!listed.state().equalsIgnoreCase("empty")) {
+        Groups.Listed listed = describe(client, coordinator, id);
+        if (!listed.isEmpty()) {
             throw new Refusal(Refusal.CONFLICT, "group " + id + " has members: stop its consumers first");
         }
         return new IdleGroup(new GroupOffsets(client, coordinator, id, listed.isShare()));
+    }
+
+    /** Tries each type of group. ListGroups would tell the type, but its response has all groups of the coordinator. */
+    private static Groups.Listed describe(BrokerCalls client, int coordinator, String id) throws IOException, Refusal {
+        GroupMembers members = new GroupMembers(client, coordinator, assignment -> Optional.empty());
+        for (String type : TYPES) {
+            Reply<GroupMembers.Group> reply;
+            try {
+                reply = members.describe(type, List.of(id)).getFirst();
+            } catch (MissingApiException turnedOff) {
+                continue;
+            }
+            boolean isOfOtherType = OF_OTHER_TYPE.contains(reply.error())
+                    || (reply.isOk() && reply.value().state().equalsIgnoreCase("dead"));
+            if (!isOfOtherType) {
+                return new Groups.Listed(
+                        id, type, Refusal.check("group " + id, reply).state());
+            }
+        }
+        throw Refusal.notFound("there is no group " + id);
     }
 
     /** The group's offsets in the topics that the user may see. */

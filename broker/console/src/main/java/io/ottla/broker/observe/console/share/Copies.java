@@ -2,48 +2,50 @@ package io.ottla.broker.observe.console.share;
 
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import java.util.function.ToLongFunction;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the memory of the copies of the cluster's state. Each active user has one, since each may see other things.
- * If the copies do not fit together, their users take turns. Any thread may use this class.
+ * A copy is counted while it is gathered, and leaves out what finds no room. Any thread may use this class.
  *
- * <ul>
- *   <li>A small copy counts nothing and never takes turns.
- *   <li>One copy counts as at most the total, so a user who is alone is always served.
- *   <li>A copy is counted while it is gathered. If it finds no room, it is dropped. Its size is unknown then, so it
- *       waits for the total, and gives back what it has not needed.
- *   <li>A copy exists twice while it is renewed. Renewals have half of the total in addition.
- * </ul>
+ * <p>The copies get what the node's own state leaves of half the heap, from a sixteenth to a quarter of the heap. Each
+ * copy may have a 256th of the heap in any case, so a user with a few topics and groups never lacks room.
  */
 public final class Copies {
-    private static final int HEAP_DIVISOR = 4;
-    private static final int SMALL_DIVISOR = 64;
-    private static final int KIB = 1 << 10;
+    private static final int SMALL_DIVISOR = 256;
 
     /** The size of a list is known only after it has arrived. */
     private static final int LISTS_MAX = 2;
 
-    private final int totalKib;
-    private final Semaphore room;
-    private final Semaphore renewals;
+    private final long heapBytes;
+    private final LongSupplier stateBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
     private final Semaphore lists = new Semaphore(LISTS_MAX, true);
 
-    /** Ends a census whose copy does not fit beside the others. */
-    public static final class NoRoomException extends RuntimeException {
+    /** A part of the cluster's state does not fit into a copy. The message names the limit. */
+    public static final class NoRoomException extends IOException {
         private static final long serialVersionUID = 1;
+
+        private NoRoomException(String message) {
+            super(message);
+        }
     }
 
-    /** Asks a broker. */
+    /** Asks a broker for a list of any length, and counts the list. */
     @FunctionalInterface
     public interface Inquiry<T> {
         T ask() throws IOException;
     }
 
-    public Copies(long heapBytes) {
-        this.totalKib = Math.clamp(heapBytes / HEAP_DIVISOR / KIB, 1, Integer.MAX_VALUE);
-        this.room = new Semaphore(totalKib, true);
-        this.renewals = new Semaphore(totalKib / 2, true);
+    /** @param stateBytes the part of the node's budget for state that is in use */
+    public Copies(long heapBytes, LongSupplier stateBytes) {
+        this.heapBytes = heapBytes;
+        this.stateBytes = stateBytes;
+    }
+
+    private long totalBytes() {
+        return Math.clamp(heapBytes / 2 - stateBytes.getAsLong(), heapBytes / 16, heapBytes / 4);
     }
 
     public Copy newCopy() {
@@ -55,102 +57,90 @@ public final class Copies {
         return new Copy(forget);
     }
 
-    /** The account of one user's copy. Used by one thread at a time, except for {@link #isWaiting}. */
+    /** The account of one user's copy. Used by one thread at a time, except for {@link #isCut}. */
     public final class Copy {
         private final Runnable forget;
-        private int heldKib;
-        private int wantedKib;
+
+        /** Includes the room of the last census, which the present one uses again. */
+        private long heldBytes;
+
         private long gatheredBytes;
-        private volatile boolean isWaiting;
+        private boolean lacksRoom;
+        private volatile boolean isCut;
 
         private Copy(Runnable forget) {
             this.forget = forget;
         }
 
-        /** Waits for room, if the copy was dropped for lack of it. */
-        public void awaitTurn() throws InterruptedException {
-            if (wantedKib > 0) {
-                isWaiting = true;
-                room.acquire(wantedKib);
-                isWaiting = false;
-                heldKib = wantedKib;
-                wantedKib = 0;
-            }
+        /** Runs a census, which counts its findings by {@link #add}. They replace the earlier ones. */
+        public <T> T gather(Inquiry<T> census) throws IOException {
+            gatheredBytes = 0;
+            lacksRoom = false;
+            T found = census.ask();
+            hold(gatheredBytes);
+            isCut = lacksRoom;
+            return found;
         }
 
-        public boolean isWaiting() {
-            return isWaiting;
-        }
-
-        /** Runs a census, which counts its findings by {@link #add} and {@link #list}. They replace the earlier ones. */
-        public <T> T gather(Inquiry<T> census) throws IOException, InterruptedException {
-            int secondKib = gatheredBytes == 0 ? 0 : Math.min(heldKib, totalKib / 2);
-            if (secondKib > 0) {
-                renewals.acquire(secondKib);
-            }
-            try {
-                gatheredBytes = 0;
-                T found = census.ask();
-                room.release(heldKib - neededKib());
-                heldKib = neededKib();
-                return found;
-            } finally {
-                renewals.release(secondKib);
-            }
-        }
-
-        /** Asks for a list of any length, and counts it. */
-        public <T> T list(Inquiry<T> inquiry, ToLongFunction<T> bytes) throws IOException {
+        /** Lets only a few copies wait for lists at once. */
+        public <T> T list(Inquiry<T> inquiry) throws IOException {
             lists.acquireUninterruptibly();
             try {
-                T list = inquiry.ask();
-                add(bytes.applyAsLong(list));
-                return list;
+                return inquiry.ask();
             } finally {
                 lists.release();
             }
         }
 
-        /** @throws NoRoomException if the caller must {@link #drop} the copy */
-        public void add(long bytes) {
+        /** The bytes that the present census may still add. */
+        public long roomBytes() {
+            long ofOthers = usedBytes.get() - heldBytes;
+            return Math.max(heapBytes / SMALL_DIVISOR, totalBytes() - ofOthers) - gatheredBytes;
+        }
+
+        public void add(long bytes) throws NoRoomException {
+            if (bytes > roomBytes()) {
+                throw noRoom();
+            }
+            count(bytes);
+        }
+
+        /** Topics cannot be left out. The budget for state bounds them, so they fit if no other copy is large. */
+        public void addTopics(long bytes) throws NoRoomException {
+            if (usedBytes.get() - heldBytes <= heapBytes / 16) {
+                count(bytes);
+            } else {
+                add(bytes);
+            }
+        }
+
+        private void count(long bytes) {
             gatheredBytes += bytes;
-            int moreKib = neededKib() - heldKib;
-            if (moreKib <= 0) {
-                return;
-            }
-            boolean isBehindOthers = heldKib == 0 && room.hasQueuedThreads();
-            if (isBehindOthers || !room.tryAcquire(moreKib)) {
-                wantedKib = totalKib;
-                throw new NoRoomException();
-            }
-            heldKib += moreKib;
+            hold(Math.max(heldBytes, gatheredBytes));
         }
 
-        private int neededKib() {
-            long kib = Math.ceilDiv(gatheredBytes, KIB);
-            return kib <= totalKib / SMALL_DIVISOR ? 0 : (int) Math.min(kib, totalKib);
+        private void hold(long bytes) {
+            usedBytes.addAndGet(bytes - heldBytes);
+            heldBytes = bytes;
         }
 
-        /** Returns true if another user waits for this copy's room. The caller must then {@link #drop} the copy. */
-        public boolean givesWay() {
-            boolean isInTheWay = heldKib > 0 && room.hasQueuedThreads();
-            wantedKib = isInTheWay ? heldKib : 0;
-            return isInTheWay;
+        /** Notes that the present census leaves something out, and returns the reason. */
+        public NoRoomException noRoom() {
+            lacksRoom = true;
+            return new NoRoomException("the console is at its limit of " + (totalBytes() >> 20)
+                    + " MiB for its users' copies of the cluster's state. Delete unused groups, or raise OTTLA_HEAP");
+        }
+
+        /** True if the last census has left something out. */
+        public boolean isCut() {
+            return isCut;
         }
 
         public void drop() {
-            if (heldKib > 0) {
+            if (heldBytes > heapBytes / SMALL_DIVISOR) {
                 forget.run();
             }
-            room.release(heldKib);
-            heldKib = 0;
-            gatheredBytes = 0;
-        }
-
-        /** Names the limit to a user who has waited in vain. */
-        public String limit() {
-            return "the console is at its limit of " + totalKib / KIB
-                    + " MiB for its users' copies of the cluster's state, so users take turns: try again";
+            hold(0);
         }
     }
 }

@@ -4,79 +4,67 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.observe.console.share.Copies.Copy;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.FutureTask;
+import io.ottla.broker.observe.console.share.Copies.NoRoomException;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+/** Tests the room for the users' copies of the cluster's state, in a heap of 512 MiB. */
 class CopiesTest {
     private static final long MIB = 1 << 20;
 
-    /** Has room for 128 MiB. */
-    private final Copies copies = new Copies(512 * MIB);
+    private final AtomicLong stateBytes = new AtomicLong();
+    private final Copies copies = new Copies(512 * MIB, stateBytes::get);
 
-    private static Copy fill(Copy copy, long mib) throws Exception {
-        return copy.gather(() -> copy.list(() -> copy, list -> mib * MIB));
-    }
-
-    private Copy refused(long mib) {
-        Copy copy = copies.newCopy();
-        assertThatThrownBy(() -> fill(copy, mib)).isInstanceOf(Copies.NoRoomException.class);
-        copy.drop();
-        return copy;
-    }
-
-    @Test
-    void copiesFitUpToAQuarterOfTheHeapAndAreRenewedInTheirRoom() throws Exception {
-        Copy first = fill(copies.newCopy(), 64);
-        fill(copies.newCopy(), 64);
-
-        refused(3);
-        fill(first, 64);
-        fill(first, 61);
-        fill(copies.newCopy(), 3);
-    }
-
-    @Test
-    void aCopyThatIsAloneOrSmallAlwaysFits() throws Exception {
-        Copy huge = fill(copies.newCopy(), 1_000);
-        fill(copies.newCopy(), 2);
-
-        assertThat(fill(huge, 2_000).givesWay()).isFalse();
-    }
-
-    @Test
-    void onlyALargeCopyTakesTheSurveyWithIt() throws Exception {
-        List<String> forgotten = new ArrayList<>();
-
-        fill(copies.newCopy(() -> forgotten.add("small")), 1).drop();
-        fill(copies.newCopy(() -> forgotten.add("large")), 3).drop();
-
-        assertThat(forgotten).containsExactly("large");
-    }
-
-    @Test
-    void largeCopiesTakeTurns() throws Exception {
-        Copy holder = fill(copies.newCopy(), 100);
-        Copy small = fill(copies.newCopy(), 1);
-        Copy late = refused(100);
-        var turn = new FutureTask<>(() -> {
-            late.awaitTurn();
-            return fill(late, 100);
+    private static void gather(Copy copy, long bytes) throws IOException {
+        copy.gather(() -> {
+            copy.add(bytes);
+            return "";
         });
-        Thread.ofPlatform().daemon().start(turn);
-        while (!holder.givesWay()) {
-            Thread.onSpinWait();
-        }
+    }
 
-        assertThat(late.isWaiting()).isTrue();
-        assertThat(small.givesWay()).isFalse();
-        refused(3);
-        holder.drop();
-        turn.get();
-        fill(copies.newCopy(), 28);
-        refused(3);
+    @Test
+    void theRoomShrinksAsTheNodesOwnStateGrows() {
+        assertThat(copies.newCopy().roomBytes()).isEqualTo(128 * MIB);
+        stateBytes.set(200 * MIB);
+        assertThat(copies.newCopy().roomBytes()).isEqualTo(56 * MIB);
+        stateBytes.set(300 * MIB);
+        assertThat(copies.newCopy().roomBytes()).isEqualTo(32 * MIB);
+    }
+
+    @Test
+    void aSmallCopyFitsBesideOneThatHasAllRoom() throws IOException {
+        gather(copies.newCopy(), 128 * MIB);
+
+        gather(copies.newCopy(), 2 * MIB);
+
+        assertThatThrownBy(() -> gather(copies.newCopy(), 3 * MIB))
+                .isInstanceOf(NoRoomException.class)
+                .hasMessageContaining("128 MiB");
+    }
+
+    @Test
+    void aCopyUsesItsRoomAgainAndGivesBackWhatItNoLongerNeeds() throws IOException {
+        AtomicInteger forgotten = new AtomicInteger();
+        Copy copy = copies.newCopy(forgotten::incrementAndGet);
+        gather(copy, 100 * MIB);
+        gather(copy, 120 * MIB);
+        gather(copy, 28 * MIB);
+        assertThat(copies.newCopy().roomBytes()).isEqualTo(100 * MIB);
+
+        copy.drop();
+
+        assertThat(copies.newCopy().roomBytes()).isEqualTo(128 * MIB);
+        assertThat(forgotten).hasValue(1);
+    }
+
+    @Test
+    void theTopicsOfOnlyOneUserMayExceedTheRoom() throws IOException {
+        stateBytes.set(230 * MIB);
+
+        copies.newCopy().addTopics(50 * MIB);
+
+        assertThatThrownBy(() -> copies.newCopy().addTopics(50 * MIB)).isInstanceOf(NoRoomException.class);
     }
 }

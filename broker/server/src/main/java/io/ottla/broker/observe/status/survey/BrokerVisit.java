@@ -101,13 +101,13 @@ final class BrokerVisit {
             signs = told.orElseGet(() -> signsOf(broker));
             if (!member.isFenced()) {
                 withholdsSigns = readFolders(broker) && told.isEmpty();
-                if (purpose == Survey.Purpose.STATUS) {
-                    readClients(broker);
+                if (purpose != Survey.Purpose.STOP) {
+                    readClients(broker, purpose);
                 }
             }
         } catch (IOException | MalformedMessage e) {
             // A broker with signs tells of a disk that hangs. So a late answer after them shows only that it is busy.
-            if (e instanceof SocketTimeoutException && hasToldSigns && purpose == Survey.Purpose.STATUS) {
+            if (e instanceof SocketTimeoutException && hasToldSigns && purpose != Survey.Purpose.STOP) {
                 noteGap(Gap.Part.GROUPS, "data folders, groups and transactions", "it is busy, or a disk is slow");
             } else {
                 return Optional.of(Silence.of(e));
@@ -160,10 +160,12 @@ final class BrokerVisit {
     }
 
     /** Coordinators may wait for other brokers. So a failure here is a gap, and no fault of this broker. */
-    private void readClients(BrokerConnection broker) {
+    private void readClients(BrokerConnection broker, Survey.Purpose purpose) {
         try {
             readTransactions(broker);
-            readGroups(broker);
+            if (purpose == Survey.Purpose.STATUS) {
+                readGroups(broker);
+            }
         } catch (IOException | MalformedMessage e) {
             noteGap(Gap.Part.GROUPS, "groups and transactions", e.getMessage());
         }

@@ -66,6 +66,8 @@ public final class Survey {
 
     public enum Purpose {
         STATUS,
+        /** For a caller that has no memory for the groups. */
+        STATUS_WITHOUT_GROUPS,
         /**
          * Leaves out groups and transactions. Each voter has to prove that it is alive, and all brokers have to agree
          * that a replica is in sync.
@@ -88,7 +90,7 @@ public final class Survey {
                     threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
             Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(() -> moves(quorum));
-            Future<Boolean> hidesTransactions = threads.submit(() -> purpose == Purpose.STATUS && hidesTransactions());
+            Future<Boolean> hidesTransactions = threads.submit(() -> purpose != Purpose.STOP && hidesTransactions());
             Identities identities = new Identities(dialer, entry);
             List<BrokerVisit> visits = all(
                     threads,
@@ -221,7 +223,7 @@ public final class Survey {
     private List<FlushSurvey.Default> flushDefaults(
             ExecutorService threads, List<BrokerVisit> visits, FlushSurvey flushes)
             throws IOException, InterruptedException {
-        List<Entry.Member> asked = purpose == Purpose.STATUS ? running(visits) : List.of();
+        List<Entry.Member> asked = purpose != Purpose.STOP ? running(visits) : List.of();
         return all(threads, asked, member -> flushes.defaultOf(member, dialer)).stream()
                 .flatMap(Optional::stream)
                 .toList();
