@@ -175,7 +175,9 @@ final class Api {
         String address = WITHOUT_PARAMETERS.contains(route.kind()) ? route.kind() + "/" + name : path + "?" + rawQuery;
         return switch (route.kind()) {
             case "now" -> now(address);
-            case "me" -> authorizer.rightsOf(home, query, clockMs.getAsLong()).toBytes();
+            case "me" ->
+                alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
+                        .toBytes();
             case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
@@ -196,7 +198,8 @@ final class Api {
                 yield shared.get(address, () -> asClient(reading));
             }
             case "topics/NAME/search" -> search(name, query, schemas);
-            case "topics/NAME/encodings" -> encodings(name, schemas.orElseThrow(Refusal::noRegistry));
+            case "topics/NAME/encodings" ->
+                alone(() -> encodings(name, schemas)).toBytes();
             case "topics/NAME/hot" ->
                 sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
             case "hot" -> sampled(client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))));
@@ -212,9 +215,12 @@ final class Api {
                 writes.require(Writes.ALL);
                 yield settings(address, Configured.broker(name), query);
             }
-            case "subjects" -> shared.get(address, () -> subjects(schemas).subjects(query));
-            case "subjects/NAME" -> shared.get(address, () -> subjects(schemas).subject(name, query));
-            case "subjects/NAME/schema" -> subjects(schemas).schema(name, query).toBytes();
+            case "subjects" ->
+                shared.get(address, () -> alone(() -> subjects(schemas).subjects(query)));
+            case "subjects/NAME" ->
+                shared.get(address, () -> alone(() -> subjects(schemas).subject(name, query)));
+            case "subjects/NAME/schema" ->
+                alone(() -> subjects(schemas).schema(name, query)).toBytes();
             case "acls" -> asked(address, client -> new AccessPages(client, authorizer).acls(query));
             case "quotas" -> asked(address, client -> new AccessPages(client, authorizer).quotas(query));
             case "users" -> asked(address, client -> new AccessPages(client, authorizer).users(query));
@@ -237,8 +243,8 @@ final class Api {
         return asClient(HotFinder.ANSWER_TIMEOUT_MS, work).toBytes();
     }
 
-    private static byte[] encodings(String topic, SchemaSight sight) {
-        return RecordEncoder.choicesOf(sight, topic).toBytes();
+    private static JsonObject encodings(String topic, Optional<SchemaSight> schemas) throws Refusal {
+        return RecordEncoder.choicesOf(schemas.orElseThrow(Refusal::noRegistry), topic);
     }
 
     private static SubjectPages subjects(Optional<SchemaSight> schemas) throws Refusal {
@@ -278,7 +284,7 @@ final class Api {
     }
 
     private JsonObject topic(View view, String name, Optional<SchemaSight> schemas) throws IOException, Refusal {
-        JsonObject page = alone(view, seen -> Pages.topic(seen, name));
+        JsonObject page = alone(() -> Pages.topic(view, name));
         if (schemas.isPresent()) {
             page.putTexts("subjects", subjects(schemas).ofTopic(name));
         }
@@ -390,14 +396,19 @@ final class Api {
     }
 
     private byte[] computed(View view, String address, Rendering rendering) throws Exception {
-        return seen(view, address, seen -> alone(seen, rendering));
+        return seen(view, address, seen -> alone(() -> rendering.of(seen)));
     }
 
-    /** Renders a page that goes through all groups, and asks no broker. */
-    private JsonObject alone(View view, Rendering rendering) throws IOException, Refusal {
+    @FunctionalInterface
+    private interface Computation {
+        JsonObject run() throws IOException, Refusal;
+    }
+
+    /** Renders a page that asks no broker, and so never gives up its thread. */
+    private JsonObject alone(Computation page) throws IOException, Refusal {
         core.acquireUninterruptibly();
         try {
-            return rendering.of(view);
+            return page.run();
         } finally {
             core.release();
         }

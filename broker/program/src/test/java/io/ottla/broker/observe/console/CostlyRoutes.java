@@ -72,7 +72,7 @@ final class CostlyRoutes {
                 get("topics/NAME/hot", "topics/wide/hot"),
                 get("hot", "hot"),
                 get("groups", "groups?limit=1000"),
-                get("groups/NAME", "groups/wide"),
+                get("groups/NAME", "groups/busy"),
                 get("groups/NAME/settings", "groups/wide/settings?changeable"),
                 get("brokers/NAME/settings", "brokers/1/settings?changeable"),
                 get("subjects", "subjects?limit=1000"),

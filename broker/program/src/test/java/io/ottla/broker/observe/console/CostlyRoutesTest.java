@@ -68,6 +68,7 @@ class CostlyRoutesTest {
         logIn("admin");
         ask("/api/subjects?apply", "{\"subject\":\"topic-0-value\",\"schema\":\"" + CostlyRoutes.SCHEMA + "\"}");
         producer.send(new ProducerRecord<>("calm", "record")).get();
+        node.addBusyGroup();
         node.fillBudget();
         logIn("modest");
         assertThat(ask("/api/groups", null).body()).contains("\"found\":1,");

@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,8 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -52,6 +55,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
@@ -72,6 +76,7 @@ final class CrowdedNode implements AutoCloseable {
     private final Process process;
     private String console;
     private Uuid wideId;
+    private KafkaConsumer<String, String> member;
     private InetSocketAddress address;
 
     CrowdedNode(Path folder) throws IOException {
@@ -184,6 +189,19 @@ final class CrowdedNode implements AutoCloseable {
         }
     }
 
+    /** The console leaves the groups without members out if the budget is full. The group "busy" has a member. */
+    void addBusyGroup() {
+        Map<String, Object> settings = clientOf("greedy");
+        settings.putAll(Map.of("group.id", "busy", "max.poll.interval.ms", 3_600_000, "session.timeout.ms", 600_000));
+        member = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        member.subscribe(List.of("wide"));
+        while (member.assignment().isEmpty()) {
+            member.poll(Duration.ofMillis(100));
+        }
+        member.commitSync(member.assignment().stream()
+                .collect(Collectors.toMap(partition -> partition, partition -> new OffsetAndMetadata(0))));
+    }
+
     /** Adds groups until the node refuses them. Called last. */
     void fillBudget() throws InterruptedException, ExecutionException {
         try (ExecutorService threads = Executors.newFixedThreadPool(FILLERS)) {
@@ -290,5 +308,8 @@ final class CrowdedNode implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        if (member != null) {
+            member.close(CloseOptions.timeout(Duration.ZERO));
+        }
     }
 }
