@@ -95,7 +95,9 @@ class GivenUpRecordsTest {
             });
         }
         ToolResult named = nodes.terminal().run(line.get());
-        assertThat(named.text()).as("%s: %s", line, named).contains("at the offsets 1 to 1.", "The brokers [3] are down", "with --offsets 1-1");
+        assertThat(named.text())
+                .as("%s: %s", line, named)
+                .contains("at the offsets 1 to 1.", "The brokers [3] are down", "with --offsets 1-1");
 
         ToolResult beside = nodes.terminal().run(line.get() + " --offsets 2-50");
         assertThat(beside.exitCode()).isOne();

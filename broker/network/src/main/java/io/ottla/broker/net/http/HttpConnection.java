@@ -374,6 +374,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     }
 
     @Override
+    public boolean isReceivingBody() {
+        return phase == Phase.BODY;
+    }
+
+    @Override
     public void evict(HttpRefusal why) {
         if (phase == Phase.HEAD || phase == Phase.BODY) {
             var unused = context.writeAndFlush(ResponseSender.refusal(why));

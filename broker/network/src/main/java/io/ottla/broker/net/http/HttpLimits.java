@@ -77,6 +77,11 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
         return memoryBytes / 16;
     }
 
+    /** The part of the memory for bodies that are still arriving. A sender with all of it gives way to other senders. */
+    long bodiesBytes() {
+        return memoryBytes / 8 * 5;
+    }
+
     HttpRefusal noMemoryForHeads() {
         return new HttpRefusal(
                 HttpRefusal.UNAVAILABLE,
@@ -107,7 +112,8 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
         return new HttpRefusal(
                 HttpRefusal.UNAVAILABLE,
                 "this port has " + (memoryBytes >> 10)
-                        + " KiB for large requests and responses, and they are in use: try again");
+                        + " KiB for large requests and responses, of which " + (bodiesBytes() >> 10)
+                        + " KiB are for unfinished bodies, and they are in use: try again");
     }
 
     /** @param part of the request */

@@ -43,6 +43,9 @@ final class Occupancy {
         /** True from the complete head of a request to the end of its response. */
         boolean isBeingServed();
 
+        /** True while the handler waits for the request's body. */
+        boolean isReceivingBody();
+
         /** Closes the connection at once. */
         void evict(HttpRefusal why);
     }
@@ -180,7 +183,7 @@ final class Occupancy {
         if (wanted > before && !connection.isBeingServed()) {
             makeRoomAmongHeads(connection, wanted);
         }
-        while (heldBytes - before + wanted > limits.memoryBytes()) {
+        while (!hasRoom(connection, wanted - before)) {
             Optional<Occupant> holder = longestStalledHolderBesides(connection)
                     .or(() -> connection.isBeingServed() && !isBeyondShare(seat.share().bytes - before + wanted)
                             ? holderBeyondShare()
@@ -194,6 +197,19 @@ final class Occupancy {
         seat.share().bytes += wanted - before;
         seats.put(connection, new Seat(seat.share(), wanted));
         return true;
+    }
+
+    private boolean hasRoom(Occupant connection, long moreBytes) {
+        if (moreBytes > 0 && connection.isReceivingBody() && heldBytes + moreBytes > limits.bodiesBytes()) {
+            long ofBodies = waiting.keySet().stream()
+                    .filter(Occupant::isReceivingBody)
+                    .mapToLong(this::bytesOf)
+                    .sum();
+            if (ofBodies + moreBytes > limits.bodiesBytes()) {
+                return false;
+            }
+        }
+        return heldBytes + moreBytes <= limits.memoryBytes();
     }
 
     private long bytesOf(Occupant connection) {

@@ -27,6 +27,11 @@ class OccupancyTest {
             }
 
             @Override
+            public boolean isReceivingBody() {
+                return name.endsWith("body");
+            }
+
+            @Override
             public void evict(HttpRefusal why) {
                 evicted.add(name);
             }
@@ -34,6 +39,19 @@ class OccupancyTest {
         occupancy.add(connection, Sender.ofUser(user));
         assertThat(occupancy.hold(connection, bytes)).isTrue();
         return connection;
+    }
+
+    @Test
+    void unfinishedBodiesGetOnlyAPartOfTheMemoryAndLeaveRoomForAnotherSendersBody() {
+        connection("first body", 30);
+        connection("second body", 30);
+
+        assertThat(occupancy.hold(connection("third body", 0), 10)).isFalse();
+        connection("response", 10);
+        assertThat(evicted).isEmpty();
+
+        connection("other body", "other", 10);
+        assertThat(evicted).containsExactly("first body");
     }
 
     @Test
