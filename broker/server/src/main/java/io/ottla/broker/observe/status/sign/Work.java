@@ -91,7 +91,7 @@ public record Work(String kind, TopicPartition partition, long logs, long doneBy
         return kind.equals(other.word());
     }
 
-    /** The most room that the work may take in files that do not count as logs.  */
+    /** The most room that the work may take in files that do not count as logs. */
     public long bytesBesideLogs() {
         return is(JobKind.REPAIR) || is(JobKind.COMPACTION) ? doneBytes : 0;
     }

@@ -35,14 +35,11 @@ class WorkTest {
     }
 
     @Test
-    void theOldLogsOfCopiesAreNoOtherFiles() {
+    void theNewSegmentOfARepairIsNoOtherFile() {
         Folder full = new Folder("/a", true, 1_000, 10, "t", 390);
+        Sign repair = new Work("repair", new TopicPartition("t", 0), 1, 390, 600, "").toSign();
 
-        assertThat(new Facts()
-                        .second(full, copy("t", 0, 390, ""))
-                        .findings()
-                        .getFirst()
-                        .cause())
+        assertThat(new Facts().second(full, repair).findings().getFirst().cause())
                 .startsWith("Topics fill")
                 .contains("while it copies");
         assertThat(new Facts()
