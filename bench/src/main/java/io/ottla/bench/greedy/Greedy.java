@@ -28,7 +28,7 @@ public final class Greedy implements Callable<Integer> {
     @Option(names = "--seconds", description = "of each case; ${DEFAULT-VALUE} by default")
     private int seconds = 4;
 
-    /** Kafka gets as many groups as Ottla has taken. */
+    @Option(names = "--groups", description = "at most this many. Kafka gets as many as Ottla has taken before it")
     private int groups = 500_000;
 
     private Greedy() {}
