@@ -179,14 +179,7 @@ final class Api {
                 alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
                         .toBytes();
             case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
-            case "topics/NAME" -> {
-                View view = watch.viewWith(name);
-                checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
-                // A mirror's lag changes while the snapshot stays the same.
-                yield showsMirror(view, name)
-                        ? view.pages().get(address, () -> withMirror(topic(view, name, schemas), view, name))
-                        : seen(view, address, seen -> topic(seen, name, schemas));
-            }
+            case "topics/NAME" -> topicPage(address, name, schemas);
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
             case "topics/NAME/count" ->
                 shared.get(address, () -> asClient(LEADER_TIMEOUT_MS, client -> RecordCounts.of(client, name)));
@@ -228,6 +221,15 @@ final class Api {
             case "cluster" -> cluster(address);
             default -> throw Refusal.notFound("there is no such page");
         };
+    }
+
+    private byte[] topicPage(String address, String name, Optional<SchemaSight> schemas) throws Exception {
+        View view = watch.viewWith(name);
+        checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
+        // A mirror's lag changes while the snapshot stays the same.
+        return showsMirror(view, name)
+                ? view.pages().get(address, () -> withMirror(topic(view, name, schemas), view, name))
+                : seen(view, address, seen -> topic(seen, name, schemas));
     }
 
     private byte[] search(String topic, Query query, Optional<SchemaSight> schemas) throws Exception {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class Occupancy {
     private static final Logger LOG = LoggerFactory.getLogger(Occupancy.class);
     private static final int CHECKS_BETWEEN_WARNINGS = 60;
-    private static final long GARBAGE_BYTES = 12 << 20;
+    private static final long GARBAGE_BYTES = 2 << 20;
 
     private final HttpLimits limits;
 
