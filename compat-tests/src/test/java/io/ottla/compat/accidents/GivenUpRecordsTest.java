@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,8 +72,17 @@ class GivenUpRecordsTest {
                         "node 3 to copy",
                         () -> nodes.log(3, DAMAGED).batches().limit()
                                 >= nodes.log(1, DAMAGED).batches().limit());
-        // An unclean election waits 10 s at most.
-        Thread.sleep(12_000);
+        nodes.patience()
+                .await(
+                        "the intact partition to wait for node 2",
+                        () -> nodes.terminal()
+                                .status()
+                                .finding("no-leader")
+                                .filter(found -> found.names(2))
+                                .isPresent());
+        assertThat(allowsUncleanElections())
+                .as("an election that could still come")
+                .isFalse();
         nodes.start(2);
         nodes.patience().await("both replicas to be in sync", () -> inSync(INTACT) == 2);
 
@@ -104,6 +114,12 @@ class GivenUpRecordsTest {
         assertThat(beside.errors()).contains("gave up nothing");
         ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-1");
         assertThat(done.exitCode()).as(done.toString()).isZero();
+    }
+
+    private boolean allowsUncleanElections() throws ExecutionException, InterruptedException {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
+        var config = nodes.admin().describeConfigs(List.of(topic)).all().get().get(topic);
+        return Boolean.parseBoolean(config.get("unclean.leader.election.enable").value());
     }
 
     private int inSync(TopicPartition partition) throws ExecutionException, InterruptedException {

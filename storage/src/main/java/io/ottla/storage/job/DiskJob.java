@@ -76,7 +76,8 @@ public final class DiskJob {
         }
         if (!isRunning) {
             isRunning = true;
-            budget.enter(this);
+            // A job enters before it looks at those ahead. So two threads cannot both take the last room.
+            budget.running().add(this);
         }
         Optional<String> lack = lack();
         if (lack.isPresent()) {
@@ -186,7 +187,7 @@ public final class DiskJob {
         waitsFor = reason;
         if (isRunning) {
             isRunning = false;
-            budget.leave(this);
+            budget.running().remove(this);
         }
     }
 

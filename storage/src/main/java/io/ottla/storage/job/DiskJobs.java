@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The background jobs of a node. It touches no disk before the first job. Any thread may call it. */
@@ -58,7 +59,8 @@ public final class DiskJobs {
                         all.values().stream()
                                 .filter(budget -> budget.volume().equals(volume))
                                 .findAny()
-                                .orElseGet(() -> new DiskBudget(volume, requests.newShare()))))
+                                .orElseGet(() ->
+                                        new DiskBudget(volume, requests.newShare(), new ConcurrentLinkedQueue<>()))))
                 .get(logDir);
     }
 

@@ -100,7 +100,7 @@ public final class PrivateTags {
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int COMPACTION = 15_000;
 
-    /** Asks a replica to check its records, and to send only their offsets. */
+    /** Release 1.2.0 asks for the offsets of records in their place. A replica that ignores this sends the records. */
     @CarriedBy({FetchRequest.class, FetchResponse.PartitionData.class})
     public static final int RECEIPT = 15_001;
 

@@ -1,7 +1,8 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.data.follow.FollowSettings;
-import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.follow.RangeReads;
+import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.peer.PeerCalls;
@@ -46,12 +47,10 @@ final class RepairWiring implements BrokerPart {
         PeerCalls peers =
                 network.connections(network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values)));
         node.parts().add("The connections for repairs", peers::close);
-        TrialReads reads = new TrialReads(
-                service.partitions(),
-                peers,
-                replication.others().orElseThrow()::addressOf,
-                FollowSettings.of(node.id(), values),
-                brokerEpoch);
+        FollowSettings settings = FollowSettings.of(node.id(), values);
+        LeaderCalls calls = new LeaderCalls(
+                peers, replication.others().orElseThrow()::addressOf, node.id(), brokerEpoch, settings.timeoutMs());
+        RangeReads reads = new RangeReads(service.partitions(), calls, settings.partitionMaxBytes());
         Repairs started = Repairs.start(service, replication.copied().get(), reads, node.metrics());
         node.parts().add("The repairs", started::stop);
         repairs = Optional.of(started);

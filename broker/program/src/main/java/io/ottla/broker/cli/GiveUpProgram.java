@@ -88,9 +88,7 @@ final class GiveUpProgram extends ClientCommand {
         try (CommandClient client = connect(parsed)) {
             HoleReport report = ask(client, partition, List.of());
             describe(partition, report);
-            List<OffsetRange> chosen = report.holes().stream()
-                    .flatMap(hole -> offsets.flatMap(hole::within).stream())
-                    .toList();
+            List<OffsetRange> chosen = report.holesIn(offsets.stream().toList());
             if (offsets.isEmpty()) {
                 advise(report);
             } else if (chosen.isEmpty()) {

@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The damaged logs of a node that no other can join, and that therefore has no repairs to tell of them. */
 public final class LoneDamage {
-    private static final long LOOK_EVERY_MS = 10_000;
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final long LOOK_EVERY_MS = 5_000;
 
     private final Map<TopicPartition, OffsetRange> damage = new ConcurrentHashMap<>();
 
@@ -39,21 +38,6 @@ public final class LoneDamage {
             return;
         }
         damage.put(name, partition.log().health().damage().getFirst());
-        turn.timers().at(turn.nowMs() + LOOK_EVERY_MS, nowMs -> retry(table, name, turn));
-    }
-
-    private void retry(PartitionTable table, TopicPartition name, ShardTurn turn) {
-        Partition partition = table.online(name);
-        if (partition == null || !partition.log().health().hasOnlyReadErrors()) {
-            look(table, name, turn);
-            return;
-        }
-        table.coldReads().retry(partition, PIECE_BYTES, (isReadable, later) -> {
-            if (isReadable) {
-                retry(table, name, later);
-            } else {
-                look(table, name, later);
-            }
-        });
+        turn.timers().at(turn.nowMs() + LOOK_EVERY_MS, nowMs -> look(table, name, turn));
     }
 }

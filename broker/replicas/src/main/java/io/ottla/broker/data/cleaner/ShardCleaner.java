@@ -160,7 +160,7 @@ final class ShardCleaner {
         List<Choice> due = new ArrayList<>();
         CleanerFigures.Search search = new CleanerFigures.Search();
         List<Partition> compacted = table.compacted();
-        slowSinceMs = compacted.stream().anyMatch(table.writes()::isVerySlow)
+        slowSinceMs = compacted.stream().anyMatch(table.writes().paces()::isVerySlow)
                 ? Math.min(slowSinceMs, turn.steadyMs())
                 : NO_SLOW_DISK;
         for (Partition partition : compacted) {
@@ -193,7 +193,7 @@ final class ShardCleaner {
     }
 
     private boolean waitsForDisk(Partition partition, ShardTurn turn) {
-        return table.writes().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
+        return table.writes().paces().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
     }
 
     private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
@@ -308,7 +308,7 @@ final class ShardCleaner {
             submit(task);
             return;
         }
-        if (table.writes().isVerySlow(partition)) {
+        if (table.writes().paces().isVerySlow(partition)) {
             slowSinceMs = turn.steadyMs();
         }
         end();

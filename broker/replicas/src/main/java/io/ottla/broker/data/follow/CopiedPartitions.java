@@ -46,22 +46,19 @@ public final class CopiedPartitions implements AutoCloseable {
     /** Registers the metrics of lanes and cut files, after {@link #start}. */
     public void register(Metrics metrics) {
         metrics.gauge(MetricName.of("replica_fetchers"), lanes::widest);
-        metrics.gauge(MetricName.of("cut_records", "state", "committed"), () -> sum(KeptRecords.Counts::committed));
-        metrics.gauge(MetricName.of("cut_records", "state", "unconfirmed"), () -> sum(KeptRecords.Counts::unconfirmed));
+        metrics.gauge(MetricName.of("cut_records", "state", "committed"), () -> sum(KeptOffsets::committed));
+        metrics.gauge(MetricName.of("cut_records", "state", "unconfirmed"), () -> sum(KeptOffsets::unconfirmed));
     }
 
     /** The partitions with records in cut files, a few seconds ago. Safe from any thread, after {@link #start}. */
     public List<KeptOffsets> kept() {
         return followers.stream()
-                .flatMap(follower -> follower.kept().byPartition().stream())
+                .flatMap(follower -> follower.kept().byPartition())
                 .toList();
     }
 
-    private long sum(ToLongFunction<KeptRecords.Counts> count) {
-        return followers.stream()
-                .map(follower -> follower.kept().counts())
-                .mapToLong(count)
-                .sum();
+    private long sum(ToLongFunction<KeptOffsets> count) {
+        return kept().stream().mapToLong(count).sum();
     }
 
     /** Closes the connections, which ends all copying. */

@@ -6,9 +6,9 @@ import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.cut.CutTask;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,72 +24,53 @@ final class KeptRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
 
     private final PartitionTable table;
-    private final Set<Partition> withFiles = new HashSet<>();
     private final LineLimit warnings = new LineLimit(
             more -> LOG.warn("{} more partitions have lost committed records. `ottla salvage` lists them", more));
     private final LineLimit notes =
             new LineLimit(more -> LOG.info("{} more partitions have cut off unconfirmed records", more));
-    private volatile Counts counts = new Counts(0, 0);
-    private volatile List<KeptOffsets> byPartition = List.of();
-
-    /** The offsets in the files that the leaders lacked: those below the high watermark, and the others. */
-    record Counts(long committed, long unconfirmed) {
-        static Counts of(Stream<CutFile> files) {
-            return files.filter(file -> file.reason() == CutFile.Reason.DIVERGED)
-                    .map(file -> new Counts(file.committedOffsets(), file.offsets() - file.committedOffsets()))
-                    .reduce(new Counts(0, 0), Counts::plus);
-        }
-
-        Counts plus(Counts other) {
-            return new Counts(committed + other.committed, unconfirmed + other.unconfirmed);
-        }
-    }
+    private final Map<Partition, KeptOffsets> counts = new ConcurrentHashMap<>();
 
     KeptRecords(PartitionTable table) {
         this.table = table;
     }
 
-    /** Safe from any thread. */
-    Counts counts() {
-        return counts;
+    /** The partitions with records that their leaders lacked, by the last count. Safe from any thread. */
+    Stream<KeptOffsets> byPartition() {
+        return counts.values().stream().filter(kept -> kept.committed() + kept.unconfirmed() > 0);
     }
 
-    /** The result of the last count. Safe from any thread. */
-    List<KeptOffsets> byPartition() {
-        return byPartition;
+    private static KeptOffsets offsetsIn(Stream<CutFile> files, Partition partition) {
+        List<CutFile> diverged =
+                files.filter(file -> file.reason() == CutFile.Reason.DIVERGED).toList();
+        long committed = diverged.stream().mapToLong(CutFile::committedOffsets).sum();
+        return new KeptOffsets(
+                partition.name(),
+                committed,
+                diverged.stream().mapToLong(CutFile::offsets).sum() - committed);
     }
 
-    private static KeptOffsets offsetsOf(Partition partition) {
-        Counts own = Counts.of(partition.log().cuts().files().stream());
-        return new KeptOffsets(partition.name(), own.committed(), own.unconfirmed());
-    }
-
-    /** Counts the files of a partition from now on, if it has any. */
+    /** Counts the files of a partition now, and at intervals for as long as it has any. */
     void watch(Partition partition, ShardTurn turn) {
-        if (!partition.log().cuts().files().isEmpty() && withFiles.add(partition) && withFiles.size() == 1) {
-            countLater(turn);
+        List<CutFile> files = partition.log().cuts().files();
+        if (!files.isEmpty() && counts.put(partition, offsetsIn(files.stream(), partition)) == null) {
+            countLater(partition, turn);
         }
     }
 
-    private void countLater(ShardTurn turn) {
+    private void countLater(Partition partition, ShardTurn turn) {
         turn.timers().at(turn.nowMs() + COUNT_EVERY_MS, nowMs -> {
-            withFiles.removeIf(one ->
-                    table.online(one.name()) != one || one.log().cuts().files().isEmpty());
-            counts = Counts.of(withFiles.stream().flatMap(one -> one.log().cuts().files().stream()));
-            byPartition = withFiles.stream()
-                    .map(KeptRecords::offsetsOf)
-                    .filter(kept -> kept.committed() + kept.unconfirmed() > 0)
-                    .toList();
-            if (!withFiles.isEmpty()) {
-                countLater(turn);
+            List<CutFile> files = partition.log().cuts().files();
+            if (table.online(partition.name()) != partition || files.isEmpty()) {
+                counts.remove(partition);
+            } else {
+                counts.put(partition, offsetsIn(files.stream(), partition));
+                countLater(partition, turn);
             }
         });
     }
 
     void added(Partition partition, CutTask task, ShardTurn turn) {
-        Counts added = Counts.of(task.pieces().stream().map(CutTask.Piece::file));
-        Counts before = counts;
-        counts = before.plus(added);
+        KeptOffsets added = offsetsIn(task.pieces().stream().map(CutTask.Piece::file), partition);
         watch(partition, turn);
         if (added.committed() > 0) {
             if (warnings.admits(turn)) {

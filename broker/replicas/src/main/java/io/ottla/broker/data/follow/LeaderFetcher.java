@@ -118,7 +118,7 @@ final class LeaderFetcher {
             }
             int pauseMs = awaitsCut || lacksRoom
                     ? SLOW_DISK_PAUSE_MS
-                    : table.writes().isSlow(one.partition()) ? WRITE_PAUSE_MS : 1;
+                    : table.writes().paces().isSlow(one.partition()) ? WRITE_PAUSE_MS : 1;
             turn.timers().at(turn.nowMs() + pauseMs, nowMs -> resume(one, turn));
             return;
         }
@@ -246,7 +246,7 @@ final class LeaderFetcher {
     private boolean isFlushedSoon(CopiedPartition one) {
         return one.partition().awaitsFlush()
                 && !table.isFlushPostponed(one.partition())
-                && !table.writes().isSlow(one.partition());
+                && !table.writes().paces().isSlow(one.partition());
     }
 
     /** The timer ends the wait for a flush that takes long. The other partitions then go on. */

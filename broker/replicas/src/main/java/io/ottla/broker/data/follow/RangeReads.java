@@ -22,10 +22,12 @@ import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Fetches committed records for a repair.
+ * Fetches records from another replica: for a repair, or only to learn that the replica has them. The methods are called on
+ * the partition's shard, and so are their callbacks.
  *
  * @param bytesMax the size of a follower's fetch for one partition
  */
@@ -50,30 +52,56 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         FORBIDDEN
     }
 
+    /**
+     * A replica has sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded.
+     *
+     * @param firstOffset {@link Long#MAX_VALUE} if the replica has no batch from the asked offset on
+     * @param appliedOffset below it, the replica may lack a tombstone or a marker because that has done its work
+     */
+    public record Extent(long firstOffset, long endOffset, long appliedOffset) {}
+
     public static boolean isOne(FetchRequest request) {
         return !request.unknownTaggedFields().isEmpty()
                 && request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateTags.REPAIR);
     }
 
-    /**
-     * Fetches once, as a consumer. Any replica answers that, also one on Kafka. Called on the partition's shard, and so is
-     * {@code then}.
-     */
+    /** Fetches once, as a consumer. Any replica answers that, also one on Kafka. */
     public void read(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Answer> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes)
                 .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
-        calls.send(replicaId, request, onShard(partition, offset, then));
+        calls.send(replicaId, request, onShard(partition, data -> then.accept(answerIn(data, offset))));
     }
 
     /** Fetches once from the leader, which takes the offset for this follower's end, and keeps the tombstones after it. */
     public void readAsFollower(Partition partition, long offset, int maxBytes, Consumer<Answer> then) {
+        fetchAsReplica(
+                partition,
+                partition.leadership().leaderId(),
+                offset,
+                maxBytes,
+                data -> then.accept(answerIn(data, offset)));
+    }
+
+    /**
+     * Finds the first batches that a replica has from an offset on, committed or not. A follower asks its leader, or a leader
+     * its follower, which passes over the records that it lacks.
+     *
+     * @param offset must be below the high watermark if a leader is asked. It would take this replica for caught up
+     * @param then gets nothing after an error, or if the first batch is damaged
+     */
+    public void peek(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Optional<Extent>> then) {
+        fetchAsReplica(partition, replicaId, offset, maxBytes, data -> then.accept(extentIn(data, offset)));
+    }
+
+    private void fetchAsReplica(
+            Partition partition, int replicaId, long offset, int maxBytes, Consumer<PartitionData> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes);
         request.topics()
                 .getFirst()
                 .partitions()
                 .getFirst()
                 .logStartOffset(partition.log().firstStoredOffset());
-        calls.fetch(partition.leadership().leaderId(), request, onShard(partition, offset, then));
+        calls.fetch(replicaId, request, onShard(partition, then));
     }
 
     private static FetchRequest requestFor(Partition partition, long offset, int maxBytes) {
@@ -87,10 +115,45 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
                 .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
     }
 
-    private Consumer<Outcome<FetchResponse>> onShard(Partition partition, long offset, Consumer<Answer> then) {
+    private Consumer<Outcome<FetchResponse>> onShard(Partition partition, Consumer<PartitionData> then) {
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
-        return outcome -> answers.tell(turn -> then.accept(
-                TrialReads.dataIn(outcome).map(data -> answerIn(data, offset)).orElse(Unsent.UNAVAILABLE)));
+        return outcome -> answers.tell(turn -> then.accept(dataIn(outcome)));
+    }
+
+    /** A missing response counts as one with an error. */
+    private static PartitionData dataIn(Outcome<FetchResponse> outcome) {
+        List<FetchResponse.FetchableTopicResponse> topics = outcome instanceof Outcome.Answered<FetchResponse> answer
+                ? answer.response().responses()
+                : List.of();
+        return topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .findFirst()
+                .orElse(new PartitionData().errorCode(ErrorCode.NETWORK_EXCEPTION.code()));
+    }
+
+    private static ByteBuffer recordsIn(PartitionData data) {
+        return data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
+    }
+
+    private static boolean isEmpty(PartitionData data) {
+        return data.errorCode() == ErrorCode.NONE.code() && !recordsIn(data).hasRemaining();
+    }
+
+    private static CompactionMarks marksIn(PartitionData data) {
+        return CompactionNews.in(data).map(CompactionNews::marks).orElse(UNKNOWN);
+    }
+
+    private static Optional<Extent> extentIn(PartitionData data, long offset) {
+        CompactionMarks marks = marksIn(data);
+        long appliedOffset = Math.min(Math.min(marks.removedOffset(), marks.cleanedOffset()), data.highWatermark());
+        if (isEmpty(data)) {
+            return Optional.of(new Extent(Long.MAX_VALUE, offset, appliedOffset));
+        }
+        List<RecordBatch> batches = soundIn(recordsIn(data), offset, Long.MAX_VALUE);
+        return batches.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Extent(
+                        batches.getFirst().baseOffset(), batches.getLast().nextOffset(), appliedOffset));
     }
 
     private static Answer answerIn(PartitionData data, long offset) {
@@ -100,17 +163,11 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
             return Unsent.OUT_OF_RANGE;
         }
-        boolean isEmpty =
-                !(data.records() instanceof BufferRecords some && some.buffer().hasRemaining());
-        if (isEmpty && data.errorCode() == ErrorCode.NONE.code() && offset < data.highWatermark()) {
+        if (isEmpty(data) && offset < data.highWatermark()) {
             return Unsent.WITHHELD;
         }
-        List<RecordBatch> batches = data.records() instanceof BufferRecords sent
-                ? soundIn(sent.buffer(), offset, data.highWatermark())
-                : List.of();
-        CompactionMarks marks =
-                CompactionNews.in(data).map(CompactionNews::marks).orElse(UNKNOWN);
-        return batches.isEmpty() ? Unsent.UNAVAILABLE : new Sent(batches, data.highWatermark(), marks);
+        List<RecordBatch> batches = soundIn(recordsIn(data), offset, data.highWatermark());
+        return batches.isEmpty() ? Unsent.UNAVAILABLE : new Sent(batches, data.highWatermark(), marksIn(data));
     }
 
     private static List<RecordBatch> soundIn(ByteBuffer records, long offset, long highWatermark) {

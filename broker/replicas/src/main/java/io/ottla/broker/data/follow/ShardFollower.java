@@ -161,7 +161,7 @@ public final class ShardFollower implements PartitionWatcher {
         }
     }
 
-    /** Tells the leader the log's end again. It takes the offset of a {@linkplain TrialReads trial read} for that end. */
+    /** Tells the leader the log's end again. It takes the offset of a {@link RangeReads#peek} for that end. */
     public void repeatPosition(Partition partition, ShardTurn turn) {
         resume(partition, new GapPermit(), turn);
     }

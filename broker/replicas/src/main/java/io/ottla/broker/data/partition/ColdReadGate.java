@@ -21,19 +21,26 @@ import java.util.function.Consumer;
  * client that reads old records does not delay other clients.
  *
  * <p>If a partition has other replicas, no reader gets past damage or a hole, since another replica may have the
- * records. The exceptions are {@link SkippedDamage}, and a leader that asks what its follower has. Owned by the {@link PartitionTable} of a shard.
+ * records. The exceptions are {@link Skips}, and a leader that asks what its follower has. Owned by the {@link PartitionTable} of a shard.
  */
 public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
     private final TimedReads timed;
-    private final SkippedDamage skipped = new SkippedDamage();
+    private final ReadRetries retries;
+    private Skips skips = (partition, damage, offset) -> false;
     private boolean open;
+
+    /** Tells if a reader at a damaged offset may go on after the damage, since its records are given up. */
+    public interface Skips {
+        boolean allows(Partition partition, OffsetRange damage, long offset);
+    }
 
     ColdReadGate(PartitionTable table, DiskWork readers) {
         this.table = table;
         this.readers = readers;
         this.timed = new TimedReads(table, readers);
+        this.retries = new ReadRetries(table);
     }
 
     /**
@@ -59,7 +66,7 @@ public final class ColdReadGate {
         boolean isForLeader = reader.isLeaderOf(partition);
         long offset = isForLeader ? nearestLocalOffset(partition.log(), askedOffset) : askedOffset;
         Optional<OffsetRange> damage = partition.leadership().replicated() ? reads.damageAt(offset) : Optional.empty();
-        if (damage.isPresent() && !isForLeader && !skipped.allows(partition, damage.get(), offset, turn.steadyMs())) {
+        if (damage.isPresent() && !isForLeader && !skips.allows(partition, damage.get(), offset)) {
             if (!partition.isInSyncEnough()) {
                 table.failures().copyStalled(partition);
             }
@@ -110,7 +117,6 @@ public final class ColdReadGate {
         if (table.online(leader.name()) != leader
                 || damage.toOffset() < endOffset
                 || leader.settings().isReadOnly()) {
-
             return;
         }
         int epoch = leader.leadership().epoch();
@@ -130,13 +136,8 @@ public final class ColdReadGate {
         return Math.min(Math.max(offset, log.tier().localStartOffset()), log.logEndOffset());
     }
 
-    /**
-     * Lets readers skip the end of a damaged range, in this leader epoch.
-     *
-     * @param fromOffset the first offset to skip; the range's end for none
-     */
-    public void skip(Partition leader, OffsetRange damage, long fromOffset) {
-        skipped.note(leader, damage, fromOffset);
+    public void skipBy(Skips decider) {
+        skips = decider;
     }
 
     private static ColdRead.Check checkOf(Partition partition) {
@@ -160,21 +161,6 @@ public final class ColdReadGate {
             ColdRead read = partition.log().coldReads().scrub(startOffset, maxBytes);
             timed.runAside(partition, read, endOf(partition, read, turn -> then.accept(read, turn)));
         }
-    }
-
-    /** Reads from the log's first read error on, and takes back what is sound. {@code then} learns if anything was. */
-    public void retry(Partition partition, int maxBytes, BiConsumer<Boolean, ShardTurn> then) {
-        PartitionLog log = partition.log();
-        long fromOffset = log.health().damage().getFirst().fromOffset();
-        scrub(partition, Math.max(fromOffset, log.tier().localStartOffset()), maxBytes, (read, turn) -> {
-            boolean isReadable = isCurrent(partition, log.coldReads(), read)
-                    && read.damage().isEmpty()
-                    && read.nextOffset() > fromOffset;
-            if (isReadable) {
-                log.health().noteReadable(fromOffset, read.nextOffset());
-            }
-            then.accept(isReadable, turn);
-        });
     }
 
     /** Runs long work on records, such as unpacking, as {@link DiskWork} does. A broker that stops runs it at once. */
@@ -225,6 +211,9 @@ public final class ColdReadGate {
     private int ended(Partition partition, ColdRead read, ShardTurn turn) {
         int goodBytes = partition.log().coldReads().ended(read);
         read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, read.isReadError(), turn));
+        if (read.isReadError()) {
+            retries.begin(partition, turn);
+        }
         return goodBytes;
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a {@link DiskPace} for each use of a folder that is slow for a shard, and publishes it. Tells which replicas
  * should leave their work to others. Owned by the shard.
  */
-final class FolderPaces {
+public final class FolderPaces {
     /** Followers outpace a leader that needs this many times as long for a write. */
     private static final int OUTPACED_FACTOR = 4;
 
@@ -55,7 +55,8 @@ final class FolderPaces {
         disks = given;
     }
 
-    void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
+    /** Sets the listener for clients that wait for a disk that is {@linkplain #isTooSlow too slow}. */
+    public void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
         onTooSlow = listener;
     }
 
@@ -69,19 +70,21 @@ final class FolderPaces {
     }
 
     /** True if the partition's new records wait for a slow disk. */
-    boolean isSlow(Partition partition) {
+    public boolean isSlow(Partition partition) {
         return holds(partition, DiskUse.WRITE, DiskPace::isSlow)
                 || holds(partition, DiskUse.SYNC, DiskPace::isSlow)
                 || hangs(partition);
     }
 
-    boolean isVerySlow(Partition partition) {
+    /** True if the last write to the partition's disk took a second or more. */
+    public boolean isVerySlow(Partition partition) {
         return holds(partition, DiskUse.WRITE, DiskPace::isVerySlow)
                 || holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)
                 || hangs(partition);
     }
 
-    boolean isOutpaced(Partition partition) {
+    /** True if each write to the partition's disk takes seconds, and other brokers have proved much faster. */
+    public boolean isOutpaced(Partition partition) {
         return isOutpaced(partition, DiskUse.WRITE) || isOutpaced(partition, DiskUse.SYNC) || hangs(partition);
     }
 
@@ -90,7 +93,8 @@ final class FolderPaces {
         return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(FolderUse.of(partition, use));
     }
 
-    boolean isTooSlow(Partition partition) {
+    /** True if the replica should leave the work to others. */
+    public boolean isTooSlow(Partition partition) {
         return hangs(partition) || Stream.of(DiskUse.values()).anyMatch(use -> isTooSlow(partition, use));
     }
 

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 
 /**
  * Writes the staged batches of a shard's partitions. The shard writes to a quick disk itself. Other threads write to a
@@ -39,32 +38,8 @@ public final class PartitionWrites {
         paces.reportTo(given);
     }
 
-    FolderPaces paces() {
+    public FolderPaces paces() {
         return paces;
-    }
-
-    /** Sets the listener for records that wait for a disk that is {@linkplain #isTooSlow too slow}. */
-    public void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
-        paces.onTooSlow(listener);
-    }
-
-    public boolean isSlow(Partition partition) {
-        return paces.isSlow(partition);
-    }
-
-    /** True if the last write to the partition's disk took a second or more. */
-    public boolean isVerySlow(Partition partition) {
-        return paces.isVerySlow(partition);
-    }
-
-    /** True if each write to the partition's disk takes seconds, and other brokers have proved much faster. */
-    public boolean isOutpaced(Partition partition) {
-        return paces.isOutpaced(partition);
-    }
-
-    /** True if the replica should leave the work to others.  */
-    public boolean isTooSlow(Partition partition) {
-        return paces.isTooSlow(partition);
     }
 
     /** Writes the staged batches, or has them written in the background. */

@@ -1,14 +1,14 @@
 package io.ottla.broker.data.repair;
 
-import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.OffsetRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -25,30 +25,29 @@ import java.util.function.Consumer;
  * pass: a replica that is offline, for example, may return with the records.
  */
 final class HoleSurvey {
+    /** Sizes a fetch by its range. A fetch that is too small only takes more questions. */
+    private static final int BYTES_PER_OFFSET = 1_024;
+
     private final Partition leader;
-    private final TrialReads reads;
+    private final RangeReads reads;
     private final List<Integer> running;
     private final int epoch;
-    private final Consumer<Result> then;
+    private final Consumer<HoleReport> then;
     private final Deque<OffsetRange> open;
     private final List<OffsetRange> holes = new ArrayList<>();
 
-    /** @param silentId the broker whose answer is missing. There are no holes then */
-    record Result(List<OffsetRange> holes, OptionalInt silentId) {}
+    /** Shows the {@link #holes}, and is handed out once they are complete. */
+    private final HoleReport report;
 
-    /** @param running the other replicas whose brokers are active */
     HoleSurvey(
-            Partition leader,
-            TrialReads reads,
-            List<Integer> running,
-            List<OffsetRange> unreadable,
-            Consumer<Result> then) {
+            Partition leader, RangeReads reads, Peers peers, List<OffsetRange> unreadable, Consumer<HoleReport> then) {
         this.leader = leader;
         this.reads = reads;
-        this.running = running;
+        this.running = peers.running();
         this.epoch = leader.leadership().epoch();
         this.then = then;
         this.open = new ArrayDeque<>(unreadable);
+        this.report = new HoleReport(Optional.empty(), unreadable, Collections.unmodifiableList(holes), peers.absent());
     }
 
     void run() {
@@ -57,7 +56,7 @@ final class HoleSurvey {
             open.clear();
         }
         if (open.isEmpty()) {
-            then.accept(new Result(List.copyOf(holes), OptionalInt.empty()));
+            then.accept(report);
         } else {
             OffsetRange range = open.removeFirst();
             ask(0, range, new OffsetRange(range.toOffset(), Long.MAX_VALUE));
@@ -70,10 +69,14 @@ final class HoleSurvey {
             pass(range, earliest);
             return;
         }
-        reads.read(leader, running.get(index), range.fromOffset(), answer -> {
+        int maxBytes = Math.clamp((range.toOffset() - range.fromOffset()) * BYTES_PER_OFFSET, 1, reads.bytesMax());
+        reads.peek(leader, running.get(index), range.fromOffset(), maxBytes, answer -> {
             // A new leader would take the next question for the position of this replica.
             if (answer.isEmpty() || leader.leadership().epoch() != epoch) {
-                then.accept(new Result(List.of(), OptionalInt.of(running.get(index))));
+                then.accept(HoleReport.refused(
+                        "broker " + running.get(index) + " runs, but does not tell whether it has the records."
+                                + " Bring its replica online, or stop that broker",
+                        true));
                 return;
             }
             ask(
@@ -89,7 +92,7 @@ final class HoleSurvey {
      * A removed tombstone counts as a record unless this log has applied it too. Otherwise, its key would return. The
      * replica that has compacted furthest waits for no other.
      */
-    private Optional<OffsetRange> recordsIn(TrialReads.Delivered answer, OffsetRange range) {
+    private Optional<OffsetRange> recordsIn(RangeReads.Extent answer, OffsetRange range) {
         long cleanedOffset = leader.log().compactor().marks().get().cleanedOffset();
         long appliedOffset = Math.min(answer.appliedOffset(), range.toOffset());
         if (Math.max(range.fromOffset(), cleanedOffset) < appliedOffset) {

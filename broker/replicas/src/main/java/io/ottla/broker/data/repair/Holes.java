@@ -1,16 +1,14 @@
 package io.ottla.broker.data.repair;
 
-import io.ottla.broker.data.follow.TrialReads;
-import io.ottla.broker.data.partition.ColdReadGate;
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -30,13 +28,14 @@ final class Holes {
     /** Under the setting, a replica that has just stopped gets this long to return. */
     private static final long PATIENCE_MS = 30_000;
 
+    private static final long WARNING_MS = 40_000;
     private static final long PAUSE_MS = 2_000;
     private static final int PAUSE_PER_WORK = 4;
     private static final Logger LOG = LoggerFactory.getLogger(Holes.class);
 
     private final Partition partition;
-    private final TrialReads reads;
-    private final ColdReadGate gate;
+    private final RangeReads reads;
+    private final RepairNews news;
     private final ShardTurn turn;
 
     /** Kept in memory only, until the segments are written again. The command waits for that. */
@@ -49,15 +48,17 @@ final class Holes {
     private int epoch = -1;
     private long runningSinceMs;
     private long surveyAtMs = Long.MIN_VALUE;
-    private OptionalInt silentId = OptionalInt.empty();
-    private long silentSinceMs;
 
-    Holes(Partition partition, TrialReads reads, ColdReadGate gate, ShardTurn turn) {
+    /** The time to tell the operator that readers wait. It is put off for as long as none has to. */
+    private long warnAtMs;
+
+    Holes(Partition partition, RangeReads reads, RepairNews news, ShardTurn turn) {
         this.partition = partition;
         this.reads = reads;
-        this.gate = gate;
+        this.news = news;
         this.turn = turn;
         this.runningSinceMs = turn.steadyMs();
+        this.warnAtMs = turn.steadyMs() + WARNING_MS;
     }
 
     /** The hole with this offset, if an operator has given it up. */
@@ -65,10 +66,28 @@ final class Holes {
         return givenUp.stream().filter(hole -> hole.contains(offset)).findFirst();
     }
 
-    /** Tells the gate which damage readers may skip. {@code others} are the other replicas whose brokers are active. */
-    void step(List<Integer> others) {
+    /** True if a reader at {@code offset} may go on after the damage, since the rest of it consists of holes. */
+    boolean maySkip(OffsetRange damage, long offset) {
+        if (!partition.leadership().leads() || epoch != partition.leadership().epoch()) {
+            return false;
+        }
+        List<OffsetRange> holes = Stream.concat(
+                        givenUp.stream(), partition.settings().acceptsLoss() ? surveyed.stream() : Stream.empty())
+                .sorted(Comparator.comparingLong(OffsetRange::fromOffset))
+                .toList();
+        long nextOffset = offset;
+        for (OffsetRange hole : holes) {
+            nextOffset = hole.contains(nextOffset) ? hole.toOffset() : nextOffset;
+        }
+        return nextOffset >= damage.toOffset();
+    }
+
+    /** Surveys the damage if the setting asks for that, and warns of readers that wait. */
+    void step(Peers peers) {
+        List<Integer> others = peers.running();
+        long nowMs = turn.steadyMs();
         if (!others.equals(running) || epoch != partition.leadership().epoch()) {
-            runningSinceMs = others.equals(running) ? runningSinceMs : turn.steadyMs();
+            runningSinceMs = others.equals(running) ? runningSinceMs : nowMs;
             running = others;
             epoch = partition.leadership().epoch();
             surveyed = List.of();
@@ -76,86 +95,62 @@ final class Holes {
         List<OffsetRange> damage = partition.log().health().damage();
         // A truncation gives the offsets to other records.
         givenUp.removeIf(hole -> damage.stream().noneMatch(hole::overlaps));
-        if (!partition.leadership().leads() || damage.isEmpty()) {
-            return;
+        boolean leads = partition.leadership().leads();
+        if (leads
+                && !damage.isEmpty()
+                && partition.settings().acceptsLoss()
+                && nowMs >= Math.max(runningSinceMs + PATIENCE_MS, surveyAtMs)) {
+            survey(peers, damage);
         }
-        boolean skips = partition.settings().acceptsLoss() && turn.steadyMs() - runningSinceMs >= PATIENCE_MS;
-        if (skips && turn.steadyMs() >= surveyAtMs) {
-            survey(damage);
-        }
-        List<OffsetRange> passable = Stream.concat(givenUp.stream(), skips ? surveyed.stream() : Stream.empty())
-                .sorted(Comparator.comparingLong(OffsetRange::fromOffset).reversed())
-                .toList();
-        for (OffsetRange range : damage) {
-            long fromOffset = range.toOffset();
-            for (OffsetRange hole : passable) {
-                fromOffset = hole.contains(fromOffset - 1) ? hole.fromOffset() : fromOffset;
-            }
-            gate.skip(partition, range, fromOffset);
+        Optional<OffsetRange> awaited = unreadable()
+                .filter(range -> !maySkip(range, range.fromOffset()))
+                .findFirst();
+        if (awaited.isEmpty()) {
+            warnAtMs = nowMs + WARNING_MS;
+        } else if (leads && nowMs >= warnAtMs) {
+            warnAtMs = Long.MAX_VALUE;
+            news.readersWait(partition, awaited.get(), turn);
         }
     }
 
-    private void survey(List<OffsetRange> damage) {
+    private Stream<OffsetRange> unreadable() {
+        PartitionLog log = partition.log();
+        return Stream.of(
+                        log.health().damage().stream(),
+                        log.health().doubtedGaps().stream(),
+                        log.rebuilds().lackedTombstones().stream())
+                .flatMap(ranges -> ranges)
+                .sorted(Comparator.comparingLong(OffsetRange::fromOffset));
+    }
+
+    private void survey(Peers peers, List<OffsetRange> damage) {
         List<Integer> asked = running;
         int askedEpoch = epoch;
         long beganMs = turn.steadyMs();
         surveyAtMs = Long.MAX_VALUE;
-        new HoleSurvey(partition, reads, asked, damage, result -> {
+        new HoleSurvey(partition, reads, peers, damage, report -> {
                     surveyAtMs = turn.steadyMs() + Math.max(PAUSE_MS, PAUSE_PER_WORK * (turn.steadyMs() - beganMs));
-                    if (result.silentId().isEmpty() && asked.equals(running) && askedEpoch == epoch) {
-                        surveyed = result.holes();
+                    if (report.refusal().isEmpty() && asked.equals(running) && askedEpoch == epoch) {
+                        if (!surveyed.containsAll(report.holes())) {
+                            LOG.warn("Readers of {} skip the damaged offsets {}", partition, report.holes());
+                        }
+                        surveyed = report.holes();
                     }
-                    noteSilence(result.silentId());
                 })
                 .run();
     }
 
-    private void noteSilence(OptionalInt brokerId) {
-        if (!brokerId.equals(silentId)) {
-            silentId = brokerId;
-            silentSinceMs = turn.steadyMs();
-        } else if (brokerId.isPresent() && turn.steadyMs() - PATIENCE_MS >= silentSinceMs) {
-            silentSinceMs = Long.MAX_VALUE;
-            LOG.warn("Readers of {} wait at its damage: {}", partition, silenceOf(brokerId.getAsInt()));
+    /** Asks the running replicas now. */
+    void find(Peers peers, Consumer<HoleReport> then) {
+        new HoleSurvey(partition, reads, peers, unreadable().toList(), then).run();
+    }
+
+    /** Returns false if the hole is given up already. */
+    boolean giveUp(OffsetRange hole) {
+        if (givenUp.contains(hole)) {
+            return false;
         }
-    }
-
-    private static String silenceOf(int brokerId) {
-        return "broker " + brokerId
-                + " runs, but does not tell whether it has the records. Bring its replica online, or stop that broker";
-    }
-
-    /** Asks the running replicas now, and gives up the parts of the holes that lie in {@code wanted}. */
-    void giveUp(List<OffsetRange> wanted, Peers peers, Consumer<HoleReport> then) {
-        LogHealth health = partition.log().health();
-        List<OffsetRange> unreadable = Stream.of(
-                        health.damage().stream(),
-                        health.doubtedGaps().stream(),
-                        partition.log().rebuilds().lackedTombstones().stream())
-                .flatMap(ranges -> ranges)
-                .sorted(Comparator.comparingLong(OffsetRange::fromOffset))
-                .toList();
-        new HoleSurvey(partition, reads, peers.running(), unreadable, result -> {
-                    if (result.silentId().isPresent()) {
-                        then.accept(
-                                HoleReport.refused(silenceOf(result.silentId().getAsInt()), true));
-                        return;
-                    }
-                    List<OffsetRange> chosen = result.holes().stream()
-                            .flatMap(hole -> wanted.stream().flatMap(range -> range.within(hole).stream()))
-                            .toList();
-                    chosen.forEach(this::accept);
-                    then.accept(new HoleReport(Optional.empty(), unreadable, result.holes(), chosen, peers.absent()));
-                })
-                .run();
-    }
-
-    private void accept(OffsetRange hole) {
-        if (!givenUp.contains(hole)) {
-            LOG.warn("An operator has given up the records of {} at the offsets {}", partition, hole);
-            givenUp.add(hole);
-            partition.log().health().endDoubt(hole);
-            gate.markEndOf(hole, partition, turn);
-        }
+        LOG.warn("An operator has given up the records of {} at the offsets {}", partition, hole);
+        return givenUp.add(hole);
     }
 }

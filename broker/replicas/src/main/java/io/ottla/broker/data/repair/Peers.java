@@ -3,6 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,15 @@ record Peers(ClusterView view, PartitionRegistration known) {
                 .without(view.nodeId())
                 .filter(view.image().nodes()::isActive)
                 .sorted()
+                .toList();
+    }
+
+    /** The replicas that answer a fetch of their leader whenever they run. One on Kafka does not. */
+    List<Integer> answering() {
+        NodesImage nodes = view.image().nodes();
+        return known.replicas()
+                .without(view.nodeId())
+                .filter(id -> nodes.broker(id) != null && nodes.broker(id).heals())
                 .toList();
     }
 

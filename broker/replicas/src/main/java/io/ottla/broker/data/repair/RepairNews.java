@@ -1,7 +1,7 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.partition.FolderPaces;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionWrites;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
@@ -19,15 +19,15 @@ final class RepairNews {
     private static final Logger LOG = LoggerFactory.getLogger(RepairNews.class);
 
     private final Counter repairs;
-    private final PartitionWrites writes;
+    private final FolderPaces paces;
     private final Deque<ReplicaStatus> latest = new ArrayDeque<>();
     private final LineLimit warnings = new LineLimit(
             more -> LOG.warn("Left out {} more warnings about replicas that are damaged or lack room", more));
     private final LineLimit notes =
             new LineLimit(more -> LOG.info("Left out {} more lines about replicas that return or are repaired", more));
 
-    RepairNews(Counter repairs, PartitionWrites writes) {
-        this.writes = writes;
+    RepairNews(Counter repairs, FolderPaces paces) {
+        this.paces = paces;
         this.repairs = repairs;
     }
 
@@ -52,7 +52,7 @@ final class RepairNews {
     private String wordsFor(Presence.Reason reason, Partition partition) {
         return switch (reason) {
             case WRITES ->
-                writes.isTooSlow(partition)
+                paces.isTooSlow(partition)
                         ? "its disk takes seconds for each write. Check the device and its load"
                         : "its disk takes no more records";
             case READS, TRUNCATION ->
@@ -79,9 +79,15 @@ final class RepairNews {
         }
     }
 
-    void readableAgain(Partition partition, ShardTurn turn) {
-        if (notes.admits(turn)) {
-            LOG.info("{} needs no repair: its disk delivers the records again", partition);
+    void readersWait(Partition partition, OffsetRange range, ShardTurn turn) {
+        if (warnings.admits(turn)) {
+            LOG.warn(
+                    "Readers of {} still wait at the damaged offsets {}. Start its other replicas. If none has these"
+                            + " records, see: ottla give-up --topic {} --partition {}",
+                    partition,
+                    range,
+                    partition.name().topic(),
+                    partition.name().partition());
         }
     }
 

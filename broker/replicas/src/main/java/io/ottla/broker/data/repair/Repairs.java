@@ -1,7 +1,7 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.follow.CopiedPartitions;
-import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
@@ -35,12 +35,12 @@ public final class Repairs {
     }
 
     /** Begins to watch all partitions. Called once the broker is registered. */
-    public static Repairs start(PartitionService service, CopiedPartitions copied, TrialReads reads, Metrics metrics) {
+    public static Repairs start(PartitionService service, CopiedPartitions copied, RangeReads reads, Metrics metrics) {
         Counter repaired = metrics.counter(MetricName.of("replica_repairs_total"));
         List<ShardRepairs> shards = new ArrayList<>();
         for (Shard shard : service.partitions().shards()) {
             PartitionTable table = service.partitions().tableOf(shard);
-            RepairNews news = new RepairNews(repaired, table.writes());
+            RepairNews news = new RepairNews(repaired, table.writes().paces());
             ShardRepairs repairs = new ShardRepairs(service, table, copied.on(shard), reads, news);
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);

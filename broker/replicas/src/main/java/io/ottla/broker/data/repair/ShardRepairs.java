@@ -1,8 +1,8 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.StuckFollowers;
-import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
@@ -27,7 +27,7 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     private final PartitionService service;
     private final PartitionTable table;
     private final ShardFollower follower;
-    private final TrialReads reads;
+    private final RangeReads reads;
     private final RepairNews news;
     private final Map<TopicPartition, TroubledReplica> troubled = new LinkedHashMap<>();
     private Consumer<Partition> onNoRoom;
@@ -36,7 +36,7 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     private volatile List<ReplicaStatus> statuses = List.of();
 
     ShardRepairs(
-            PartitionService service, PartitionTable table, ShardFollower follower, TrialReads reads, RepairNews news) {
+            PartitionService service, PartitionTable table, ShardFollower follower, RangeReads reads, RepairNews news) {
         this.service = service;
         this.table = table;
         this.follower = follower;
@@ -52,7 +52,12 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
                 .onLackOfRemoteRecords(
                         (partition, now) -> watch(partition, now).machine().lackedRemote(now.steadyMs()));
         table.writes()
+                .paces()
                 .onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
+        table.coldReads().skipBy((partition, damage, offset) -> {
+            TroubledReplica one = troubled.get(partition.name());
+            return one != null && one.holes().maySkip(damage, offset);
+        });
         follower.reportTo(this);
         table.watch(this, turn);
     }
@@ -73,12 +78,16 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     void giveUp(TopicPartition name, List<OffsetRange> wanted, Consumer<HoleReport> then) {
         table.shard().sendEvenIfFull(turn -> {
             Partition partition = table.online(name);
-            if (partition == null || !partition.leadership().leads()) {
+            Optional<Peers> peers = Optional.ofNullable(partition)
+                    .filter(found -> found.leadership().leads())
+                    .flatMap(leader -> Peers.of(service.views(), leader))
+                    .filter(found -> found.known().leader() == found.view().nodeId());
+            if (peers.isEmpty()) {
                 then.accept(HoleReport.refused("its leader has changed", true));
             } else if (!partition.leadership().replicated()) {
                 then.accept(HoleReport.refused(Repairs.ONE_REPLICA, false));
             } else {
-                watch(partition, turn).giveUp(wanted, then);
+                watch(partition, turn).giveUp(wanted, peers.get(), then);
             }
         });
     }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /**
  * Holds the state of one troubled replica, and decides what it does. Pure: the caller passes the facts and the steady
@@ -153,9 +154,7 @@ final class TroubleMachine {
     }
 
     void stale(int leaderEpoch) {
-        if (staleEpoch != leaderEpoch) {
-            retryNow();
-        }
+        retryIf(offset -> staleEpoch != leaderEpoch);
         staleEpoch = leaderEpoch;
     }
 
@@ -170,9 +169,13 @@ final class TroubleMachine {
         }
     }
 
-    /** Ends the wait for a source, as after an operator has given up the records. */
-    void retryNow() {
-        if (repair instanceof WaitingForSource waiting) {
+    void gaveUp(OffsetRange hole) {
+        retryIf(hole::contains);
+    }
+
+    /** Ends the wait for a source, if the test holds for the lacked offset. */
+    private void retryIf(LongPredicate isObtainable) {
+        if (repair instanceof WaitingForSource waiting && isObtainable.test(waiting.lackedOffset())) {
             repair = new Pausing(waiting.range(), 0, Long.MIN_VALUE);
         }
     }

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.ShardFollower;
-import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
@@ -9,6 +9,7 @@ import io.ottla.broker.data.repair.Situation.Flaw;
 import io.ottla.broker.data.repair.TroubleMachine.Action;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
+import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.util.List;
@@ -28,18 +29,19 @@ final class TroubledReplica {
     private final RepairJob job;
     private final Holes holes;
     private final GapCheck gaps;
-    private final ReadRetry retry;
-    private final DamagedTail tail;
 
     private Optional<ReplicaStatus> status = Optional.empty();
     private long loggedOffset = -1;
     private boolean isOver;
 
+    /** The log's end when the replica was first in sync after a truncation. */
+    private long copiedOffset = Long.MAX_VALUE;
+
     TroubledReplica(
             Partition partition,
             PartitionService service,
             ShardFollower follower,
-            TrialReads reads,
+            RangeReads reads,
             RepairNews news,
             ShardTurn turn) {
         this.partition = partition;
@@ -49,18 +51,16 @@ final class TroubledReplica {
         this.news = news;
         this.turn = turn;
         this.machine = new TroubleMachine(turn.steadyMs());
-        this.holes = new Holes(partition, reads, table.coldReads(), turn);
+        this.holes = new Holes(partition, reads, news, turn);
         this.gaps = new GapCheck(partition, service, follower, reads, news, turn);
-        this.retry = new ReadRetry(partition, table.coldReads(), news);
-        this.tail = new DamagedTail(partition, service, follower, news, turn);
         BooleanSupplier isStale = () -> machine.isStaleIn(partition.leadership().epoch());
         this.job = new RepairJob(
                 partition,
                 service,
                 turn,
                 () -> new RepairAttempt.Sources(
-                        new RangeSource(partition, service.views(), reads.ranges(), holes),
-                        new RebuildSource(partition, reads.ranges(), follower, turn, isStale)));
+                        new RangeSource(partition, service.views(), reads, holes),
+                        new RebuildSource(partition, reads, follower, turn, isStale)));
     }
 
     Partition partition() {
@@ -70,6 +70,10 @@ final class TroubledReplica {
     /** Takes the events. The next step acts on them. */
     TroubleMachine machine() {
         return machine;
+    }
+
+    Holes holes() {
+        return holes;
     }
 
     Optional<ReplicaStatus> status() {
@@ -92,10 +96,9 @@ final class TroubledReplica {
         if (isOver || peers.isEmpty() || !prepareLog()) {
             return;
         }
-        holes.step(peers.get().running());
+        holes.step(peers.get());
         if (machine.presence() instanceof Presence.Serving) {
             gaps.step();
-            retry.step(turn);
         }
         Situation now = situation(peers.get());
         Presence before = machine.presence();
@@ -110,7 +113,7 @@ final class TroubledReplica {
         if (now.log().flaw() == Flaw.TRUNCATED
                 && now.isInSync()
                 && now.partition().hasLeader()) {
-            tail.endIfCopied();
+            endTruncation();
         }
         actions.forEach(action -> act(action, now));
     }
@@ -144,9 +147,9 @@ final class TroubledReplica {
         boolean isCommitted = due.flatMap(any -> log.repairs().firstWanted())
                 .filter(range -> range.toOffset() > log.highWatermark())
                 .isEmpty();
-        boolean isSlow = table.writes().isTooSlow(partition);
+        boolean isSlow = table.writes().paces().isTooSlow(partition);
         // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
-        int leastInSync = isSlow && !table.writes().isOutpaced(partition) ? 2 : 1;
+        int leastInSync = isSlow && !table.writes().paces().isOutpaced(partition) ? 2 : 1;
         Situation.Disk otherwise = log.space().isShort(turn.nowMs()) ? Situation.Disk.FULL : Situation.Disk.FINE;
         return new Situation(
                 peers.view().nodeId(),
@@ -181,11 +184,7 @@ final class TroubledReplica {
             case HOLD -> follower.hold(partition, () -> machine.done(began));
             case RELEASE -> follower.release(partition, turn);
             case STEP_ASIDE -> stepAside(now);
-            case TRUNCATE ->
-                tail.truncate(
-                        ((RepairState.Truncating) machine.repair()).offset(),
-                        () -> machine.presence().equals(began),
-                        () -> machine.done(began));
+            case TRUNCATE -> truncate(((RepairState.Truncating) machine.repair()).offset(), began);
             case COME_BACK -> service.asideReports().comeBack(partition.id(), partition.name());
         }
     }
@@ -197,6 +196,37 @@ final class TroubledReplica {
         } else {
             service.asideReports().stepAside(partition.id(), epoch);
         }
+    }
+
+    private void truncate(long offset, Presence aside) {
+        partition.log().health().mark(LogTrust.SHORT);
+        service.storeHealth(partition, () -> {
+            if (machine.presence().equals(aside)) {
+                copiedOffset = Long.MAX_VALUE;
+                news.truncates(partition, offset, turn);
+                follower.truncateTail(partition, offset, turn, () -> machine.done(aside));
+            }
+        });
+    }
+
+    /**
+     * Deletes the cut files of a truncation, or of a copy that release 1.2.0 has begun, once the log has their committed records
+     * on disk again. Being in sync does not prove that: a shorter log may have been elected meanwhile.
+     */
+    private void endTruncation() {
+        PartitionLog log = partition.log();
+        copiedOffset = Math.min(copiedOffset, log.logEndOffset());
+        if (!log.flushes().demand(copiedOffset)) {
+            table.touch(partition, turn);
+            return;
+        }
+        table.failures().guarded(partition, turn, () -> {
+            if (log.cuts().endRepair(turn.nowMs())) {
+                news.repaired(partition, turn);
+            } else {
+                news.incomplete(partition, turn);
+            }
+        });
     }
 
     private void attemptEnded(RepairOutcome outcome) {
@@ -222,30 +252,24 @@ final class TroubledReplica {
     }
 
     /** See {@link Repairs#giveUp}. */
-    void giveUp(List<OffsetRange> wanted, Consumer<HoleReport> then) {
-        Optional<Peers> peers = Peers.of(service.views(), partition)
-                .filter(found -> found.known().leader() == found.view().nodeId());
-        if (peers.isEmpty()) {
-            then.accept(HoleReport.refused("its leader has changed", true));
-            return;
-        }
-        holes.giveUp(wanted, peers.get(), report -> {
-            if (report.givenUp().stream().anyMatch(this::isAwaited)) {
-                machine.retryNow();
-            }
-            Optional<OffsetRange> lacked = partition.log().rebuilds().lackedTombstones();
-            if (isOnline()
-                    && lacked.filter(range -> report.givenUp().stream().anyMatch(range::overlaps))
-                            .isPresent()) {
-                table.failures().guarded(partition, turn, partition.log().rebuilds()::stopFetching);
-            }
+    void giveUp(List<OffsetRange> wanted, Peers peers, Consumer<HoleReport> then) {
+        holes.find(peers, report -> {
+            report.holesIn(wanted).forEach(this::giveUp);
             then.accept(report);
         });
     }
 
-    private boolean isAwaited(OffsetRange hole) {
-        return machine.repair() instanceof RepairState.WaitingForSource waiting
-                && hole.contains(waiting.lackedOffset());
+    private void giveUp(OffsetRange hole) {
+        PartitionLog log = partition.log();
+        if (holes.giveUp(hole)) {
+            log.health().endDoubt(hole);
+            table.coldReads().markEndOf(hole, partition, turn);
+        }
+        machine.gaveUp(hole);
+        if (isOnline()
+                && log.rebuilds().lackedTombstones().filter(hole::overlaps).isPresent()) {
+            table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
+        }
     }
 
     private ReplicaStatus statusOf(ReplicaStatus.State state) {

@@ -36,14 +36,23 @@
  *   <dd>The leader repairs from its followers in the same way. Readers of the damaged offsets get a storage error and
  *       retry; writes and other reads go on. If the repair waits, or takes over 5 s (60 s if writes need this replica), the
  *       leader steps aside for an in-sync follower, returns at once, and goes on with the repair as a follower.
+ *   <dt>a segment is lost, or the disk refuses a read
+ *   <dd>Both count as damage. A refused read is tried again every 10 s, and its damage ends if that succeeds. A gap that
+ *       no list of segments explains is in doubt: readers wait until the other replicas have told if they have records there.
  *   <dt>all running replicas lack the range
- *   <dd>The repair asks again after pauses of up to a minute, and readers wait. The lead passes round the in-sync replicas.
- *       Nothing is dropped until an operator runs {@code ottla give-up}: the leader then writes its segment without the
- *       range, and the others repair from it. With {@code unclean.leader.election.enable}, readers skip it after 30 s.
+ *   <dd>The repair asks again after pauses of up to a minute, and readers wait. The lead passes round the in-sync replicas;
+ *       the last one keeps it. Nothing is dropped until an operator runs {@code ottla give-up}: the leader then writes its
+ *       segment without the range, and the others repair from it. With {@code unclean.leader.election.enable}, readers
+ *       skip the range after 30 s, but the log keeps its damage, so that a returning replica still repairs it.
+ *   <dt>the partition has no other replica
+ *   <dd>Nothing is repaired. Readers of the damage get {@code CORRUPT_MESSAGE}, and can seek past it.
  *   <dt>the disk has no room for the repair
  *   <dd>The repair waits for room for one segment, for which it may use the disk's reserve. It deletes nothing to get it.
  *       The replica keeps its damage and stays in sync; a leader hands over. If the disk also refuses new records, the
  *       replica stays aside for as long as writes go on without it, and tries again after 20 s to 10 minutes.
+ *   <dt>each write takes seconds
+ *   <dd>The replica stays aside as for a full disk: after 6 s if followers have proved much faster, or else after 20 s if
+ *       none has proved as slow and two others are in sync. A replica that {@code min.insync.replicas} needs does not leave.
  *   <dt>the node is killed in the middle
  *   <dd>The start finds the old segment or the new one, and deletes a half-written one. The ledger still has the damage,
  *       and the file {@code rebuild-…} the progress, so only that segment is done again. A rebuild starts over only if
@@ -63,8 +72,7 @@
  *        └──each 250 ms──► TroubledReplica ◄────┘
  *                               ├─ RepairJob ─► RepairAttempt ─► RangeSource, RebuildSource: write and swap a segment
  *                               ├─ Holes ─► HoleSurvey: records that no running replica has
- *                               ├─ DamagedTail: the truncation
- *                               └─ GapCheck, ReadRetry: is it damage at all?
+ *                               └─ GapCheck: is a gap damage at all?
  * </pre>
  */
 package io.ottla.broker.data.repair;

@@ -34,7 +34,6 @@ public final class GiveUpField {
         JsonObject json = new JsonObject()
                 .put("unreadable", report.unreadable(), GiveUpField::toJson)
                 .put("holes", report.holes(), GiveUpField::toJson)
-                .put("givenUp", report.givenUp(), GiveUpField::toJson)
                 .put("absent", report.absent(), id -> new JsonObject().put("id", (long) id));
         report.refusal()
                 .ifPresent(refusal -> json.put("refusal", refusal.reason()).put("mayPass", refusal.mayPass()));
@@ -68,7 +67,6 @@ public final class GiveUpField {
                                 Optional.empty(),
                                 json.objects("unreadable", GiveUpField::range),
                                 json.objects("holes", GiveUpField::range),
-                                json.objects("givenUp", GiveUpField::range),
                                 json.objects("absent", broker -> broker.integer("id"))));
     }
 

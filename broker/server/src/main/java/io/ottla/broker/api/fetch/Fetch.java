@@ -170,7 +170,7 @@ final class Fetch {
     }
 
     /**
-     * True if the fetch has one partition, and no follower can add another. Trial reads and repairs rely on this: they take
+     * True if the fetch has one partition, and no follower can add another. Other replicas' range reads rely on this: they take
      * an answer without records for a lack of them.
      */
     private boolean awaitsDisk() {

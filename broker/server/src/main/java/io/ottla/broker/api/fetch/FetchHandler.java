@@ -7,7 +7,6 @@ import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.fetchsession.FetchSessionRequest;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.follow.RangeReads;
-import io.ottla.broker.data.follow.Receipts;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Isolation;
@@ -134,12 +133,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
         }
-        Opening opening = new Opening(
-                context,
-                session,
-                terms,
-                responder,
-                terms.fromFollower() ? Receipts.wantedBy(request) : Optional.empty());
+        Opening opening = new Opening(context, session, terms, responder);
         Shard home = homeOf(session);
         home.send(opening);
         Runnable endWait = () -> home.sendEvenIfFull(turn -> opening.endWait());
@@ -269,7 +263,6 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         private final FetchSessionRequest session;
         private final FetchTerms terms;
         private final Responder<FetchResponse> responder;
-        private final Optional<FetchRequest.FetchPartition> receipt;
         /** Null until the fetch has begun; stays null if the request fails before that. */
         private Fetch fetch;
 
@@ -277,13 +270,11 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 RequestContext context,
                 FetchSessionRequest session,
                 FetchTerms terms,
-                Responder<FetchResponse> responder,
-                Optional<FetchRequest.FetchPartition> receipt) {
+                Responder<FetchResponse> responder) {
             this.context = context;
             this.session = session;
             this.terms = terms;
             this.responder = responder;
-            this.receipt = receipt;
         }
 
         @Override
@@ -323,11 +314,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             Fetch.Reply reply = new Fetch.Reply() {
                 @Override
                 public void fetched(FetchAnswer<FetchedRecords> answer, int throttleTimeMs) {
-                    FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
-                    if (receipt.isPresent()) {
-                        Receipts.issue(receipt.get(), response);
-                    }
-                    responder.sendThrottled(response, throttleTimeMs);
+                    responder.sendThrottled(answers.response(answer).throttleTimeMs(throttleTimeMs), throttleTimeMs);
                 }
 
                 @Override

@@ -84,8 +84,7 @@ class DamagedReplicaTest {
     private void noteLackedByAll(long offset) {
         PartitionTable table =
                 broker.service.partitions().tableOf(topic.partition().name());
-        table.shard()
-                .send(turn -> table.coldReads().skip(topic.partition(), new OffsetRange(offset, offset + 1), offset));
+        table.shard().send(turn -> table.coldReads().skipBy((partition, damage, asked) -> asked == offset));
         broker.settle();
     }
 
@@ -113,16 +112,5 @@ class DamagedReplicaTest {
         assertThat(afterItsEnd.errorCode()).isZero();
         assertThat(Records.values(afterItsEnd.records())).isEmpty();
         assertThat(topic.fetch(ReplicatedTopic.THREE, 1, epoch).errorCode()).isNotZero();
-    }
-
-    @Test
-    void theAnswersOfAnEarlierEpochDoNotCount() {
-        noteHole(1);
-        noteLackedByAll(1);
-
-        topic.elect(2);
-        topic.leadAgain();
-
-        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
     }
 }

@@ -62,7 +62,6 @@ class KeptRecordsTest {
         divergeAt(offset);
         broker.advance(6_000);
         assertThat(leader.asked().fetchOffset()).isEqualTo(offset);
-        assertThat(follower.kept().counts()).isEqualTo(new KeptRecords.Counts(committed, unconfirmed));
         assertThat(follower.kept().byPartition())
                 .hasSize(unconfirmed > 0 ? 1 : 0)
                 .allMatch(kept -> kept.committed() == committed && kept.unconfirmed() == unconfirmed);

@@ -76,7 +76,9 @@ class GivenUpRangeTest {
             assertThat(named.holes())
                     .containsExactly(new OffsetRange(3, 4), new OffsetRange(5, 6), new OffsetRange(9, 10));
             assertThat(named.absent()).containsExactly(3);
-            assertThat(named.givenUp()).isEmpty();
+            partition.cluster.run(3_000);
+            assertThat(partition.log(partition.state().leader()).coldReads().damageAt(3))
+                    .isPresent();
             partition.await("both logs have only the last hole", () -> {
                 giveUp(partition, new OffsetRange(0, 9));
                 return Stream.of(1, 2)
