@@ -236,8 +236,8 @@ final class CommittedRecords {
                 .toList();
         copies.lose(
                 history.line().all().tailMap(reach).keySet().stream()
-                        .filter(offset ->
-                                history.matters(offset) && !isSpentTombstone(history.at(offset), logs.values()))
+                        .filter(history::matters)
+                        .filter(offset -> !isSpentTombstone(history.at(offset), reach, logs.values()))
                         .toList(),
                 batch -> accepted.forElection(node.host, batch, holders.apply(batch)),
                 "broker " + node.id + " leads without committed records");
@@ -248,16 +248,21 @@ final class CommittedRecords {
         cluster.clients().readAgain(this);
     }
 
-    /** True for a tombstone that has left all logs together with the values of its key, which thus cannot return. */
-    private boolean isSpentTombstone(RecordBatch batch, Collection<Set<OffsetAndEpoch>> logs) {
+    /**
+     * True for a tombstone whose key cannot return. Either it has left all logs together with the values of its key, or
+     * those lie after the new leader's end too, and the loss of a later batch is judged in their place.
+     */
+    private boolean isSpentTombstone(RecordBatch batch, long reach, Collection<Set<OffsetAndEpoch>> logs) {
         if (history.kind() != LogHistory.Kind.SHORT || !KeyedWriter.isTombstone(batch)) {
             return false;
         }
-        return history.line().all().headMap(batch.baseOffset(), true).keySet().stream()
+        List<OffsetAndEpoch> ofKey = history.line().all().headMap(batch.baseOffset(), true).keySet().stream()
                 .map(history::at)
                 .filter(other -> KeyedWriter.haveSameKey(other, batch))
                 .map(AcceptedLosses::placeOf)
-                .noneMatch(place -> logs.stream().anyMatch(log -> log.contains(place)));
+                .toList();
+        return ofKey.stream().noneMatch(place -> logs.stream().anyMatch(log -> log.contains(place)))
+                || (ofKey.getFirst().offset() >= reach && history.due().higher(batch.baseOffset()) != null);
     }
 
     /** The offset at which a log ends, or leaves the history. Holes before it do not count. */
