@@ -8,4 +8,11 @@ package io.ottla.storage.log;
  * @param cleanedOffset the log has no record that a tombstone or a marker below this offset deletes or aborts. It lies
  *     beyond the end of an unfinished copy
  */
-public record CompactionMarks(long removedOffset, long cleanedOffset) {}
+public record CompactionMarks(long removedOffset, long cleanedOffset) {
+    /** The removed offset that a half rebuilt follower tells, since its gaps may have held any record. */
+    public static final long UNFIT = Long.MAX_VALUE - 1;
+
+    public boolean isUnfit() {
+        return removedOffset == UNFIT;
+    }
+}

@@ -1,6 +1,5 @@
 package io.ottla.storage.log;
 
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -13,23 +12,22 @@ import java.util.List;
  * </pre>
  *
  * @param cleanedOffset the lowest {@link CompactionMarks#cleanedOffset} of the logs that the done part was taken from
+ * @param unfitEndOffset below it, the log's own records may lack live keys; normally 0
  */
-public record Rebuild(long nextOffset, long fetchedEndOffset, long cleanedOffset) {
-    private static final String PREFIX = "rebuild-";
-
-    /** Finds the files among the names in a log's folder, the one with the least progress first. */
-    public static List<Rebuild> in(List<String> names) {
-        return names.stream()
-                .filter(name -> name.startsWith(PREFIX)
-                        && name.substring(PREFIX.length()).matches("(0|[1-9]\\d{0,17})(-(0|[1-9]\\d{0,17})){2}"))
-                .map(name -> name.split("-", -1))
-                .map(words -> new Rebuild(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])))
-                .sorted(Comparator.comparingLong(Rebuild::nextOffset))
-                .toList();
+public record Rebuild(long nextOffset, long fetchedEndOffset, long cleanedOffset, long unfitEndOffset) {
+    /** A rebuild that has done nothing yet. */
+    public Rebuild(long nextOffset, long fetchedEndOffset) {
+        this(nextOffset, fetchedEndOffset, 0, 0);
     }
 
-    public String fileName() {
-        return PREFIX + nextOffset + "-" + fetchedEndOffset + "-" + cleanedOffset;
+    /** @param numbers those of the file's name */
+    public static Rebuild of(List<Long> numbers) {
+        return new Rebuild(numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3));
+    }
+
+    /** The same rebuild at another offset. */
+    public Rebuild at(long offset, long sourceCleanedOffset) {
+        return new Rebuild(offset, fetchedEndOffset, sourceCleanedOffset, unfitEndOffset);
     }
 
     /** True if records remain to be taken from the leader. */
@@ -42,6 +40,7 @@ public record Rebuild(long nextOffset, long fetchedEndOffset, long cleanedOffset
         return new Rebuild(
                 Math.max(logStartOffset, Math.min(nextOffset, logEndOffset)),
                 Math.min(fetchedEndOffset, logEndOffset),
-                logStartOffset < logEndOffset ? cleanedOffset : 0);
+                logStartOffset < logEndOffset ? cleanedOffset : 0,
+                Math.min(unfitEndOffset, logEndOffset));
     }
 }

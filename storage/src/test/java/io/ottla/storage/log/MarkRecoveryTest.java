@@ -7,6 +7,7 @@ import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
@@ -27,8 +28,8 @@ class MarkRecoveryTest {
             true,  0,  , 0,  20
             true,  3, 8, 3,  20
             true,  0, 8, 8,  20
-            false, 3, 8, 8,  0
-            false, 9, 8, 9,  0
+            false, 3, 8, 10, 0
+            false, 12, 8, 12, 0
             false, 0,  , 10, 0
             """)
     void onlyKeptMarksAreBelieved(boolean areKept, long stored, Long checkpoint, long removed, long cleaned) {
@@ -65,6 +66,6 @@ class MarkRecoveryTest {
         StoredMarks marks = LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .files()
                 .marks();
-        return new CompactionMarks(marks.removed().offset(), marks.cleaned().offset());
+        return new CompactionMarks(marks.offset(Mark.REMOVED), marks.offset(Mark.CLEANED));
     }
 }

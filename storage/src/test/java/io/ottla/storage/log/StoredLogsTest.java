@@ -116,6 +116,20 @@ class StoredLogsTest {
     }
 
     @Test
+    void aMovedLogKeepsEachMark() {
+        LogMarks copy = new LogTestBed(disk, Path.of("/moved").toAbsolutePath())
+                .open()
+                .log
+                .compactor()
+                .marks();
+
+        marked.own(marked.recoverReplica(6, false)).log.compactor().marks().copyTo(copy);
+
+        assertThat(copy.get()).isEqualTo(new CompactionMarks(3, 4));
+        assertThat(copy.unlistedOffset()).isEqualTo(6);
+    }
+
+    @Test
     void anExpiredProducerMayGoOnOnlyWithItsNextSequence() {
         ProducerStateTable producers = produced.recover(0, 3, true).producers();
 

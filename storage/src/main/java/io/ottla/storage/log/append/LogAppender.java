@@ -5,6 +5,7 @@ import io.ottla.storage.log.environment.AppendMemory;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.AppendVerdict;
@@ -243,7 +244,7 @@ public final class LogAppender implements LogGuard.Staging {
         long waitedMs = firstTimestamp >= 0 ? maxTimestamp - firstTimestamp : nowMs - active.createdMs();
         // Compaction has merged the leader's old segments. A copy of them would otherwise get one for each segment.ms
         // of years.
-        boolean isCleaned = lastOffset < log.marks().cleaned().offset();
+        boolean isCleaned = lastOffset < log.marks().offset(Mark.CLEANED);
         if (!isCleaned && waitedMs > log.config().segmentMsMax() - active.rollJitterMs()) {
             return true;
         }

@@ -1,12 +1,15 @@
 package io.ottla.storage.log.compact;
 
+import static io.ottla.storage.log.state.Mark.CLEANED;
+import static io.ottla.storage.log.state.Mark.ONCE_CLEANED;
+import static io.ottla.storage.log.state.Mark.REMOVED;
+
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
-import io.ottla.storage.log.state.OffsetMark;
-import io.ottla.storage.log.state.StoredMarks;
+import io.ottla.storage.log.state.Mark;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.util.List;
 
 /**
  * Keeps the {@link CompactionMarks} of a log. Each is stored before the change of records that it describes. Made for one
@@ -26,55 +29,47 @@ public final class LogMarks {
     public CompactionMarks get() {
         long ownOffset = compactor.cleanedOffset().orElse(0);
         return new CompactionMarks(
-                log.marks().removed().offset(),
-                Math.max(log.marks().cleaned().offset(), ownOffset <= log.logEndOffset() ? ownOffset : 0));
+                offset(REMOVED), Math.max(offset(CLEANED), ownOffset <= log.logEndOffset() ? ownOffset : 0));
     }
 
     /** Notes that the log gets records from one that may lack tombstones or markers below {@code offset}. */
     public void raiseRemoved(long offset) {
-        if (offset > log.marks().removed().offset()) {
-            change(() -> storeRemoved(offset));
+        if (offset > offset(REMOVED)) {
+            store(REMOVED, offset);
         }
     }
 
     /** Notes that the log gets records from one that is cleaned only below {@code offset}. Its own checkpoint stays. */
     public void lowerCleaned(long offset) {
-        if (offset < log.marks().cleaned().offset()) {
-            change(() -> {
-                storeCleaned(offset);
-                if (log.marks().cleaned().isStored()) {
-                    log.environment.disk().forceDirectory(log.folder);
-                }
-            });
+        if (offset < offset(CLEANED)) {
+            store(CLEANED, offset);
+            force();
         }
     }
 
     /** Notes that all records were taken from logs that were cleaned below {@code offset}. */
     public void raiseCleaned(long offset) {
-        if (offset > log.marks().cleaned().offset()) {
-            change(() -> storeCleaned(offset));
+        if (offset > offset(CLEANED)) {
+            store(CLEANED, offset);
         }
     }
 
     /** The transaction indexes may lack aborted transactions below this offset, since compaction has removed their records. */
     public long unlistedOffset() {
-        return Math.max(log.marks().onceCleaned().offset(), compactor.everCleanedOffset());
+        return Math.max(offset(ONCE_CLEANED), compactor.everCleanedOffset());
     }
 
     /** Stores the {@link #unlistedOffset} before the cleaner's checkpoint goes back. */
     void storeUnlisted() {
-        change(() -> {
-            log.noteMarks(log.marks().withOnceCleaned(move(log.marks().onceCleaned(), unlistedOffset())));
-            log.environment.disk().forceDirectory(log.folder);
-        });
+        store(ONCE_CLEANED, unlistedOffset());
+        force();
     }
 
     /** Notes that the next records at the log's end come from a log with this cleaned offset. */
     public void beforeCopy(long cleanedOffset) {
         long endOffset = log.logEndOffset();
-        if (endOffset == log.logStartOffset()
-                && cleanedOffset > Math.max(endOffset, log.marks().cleaned().offset())) {
-            change(() -> storeCleaned(cleanedOffset));
+        if (endOffset == log.logStartOffset() && cleanedOffset > Math.max(endOffset, offset(CLEANED))) {
+            store(CLEANED, cleanedOffset);
         } else {
             lowerCleaned(Math.max(cleanedOffset, endOffset));
         }
@@ -82,61 +77,50 @@ public final class LogMarks {
 
     /** True if a mark tells of records from {@code offset} on. */
     public boolean reachBeyond(long offset) {
-        return Math.max(log.marks().removed().offset(), log.marks().cleaned().offset()) > offset;
+        return Math.max(offset(REMOVED), offset(CLEANED)) > offset;
     }
 
     /** Notes that a new leader gives the offsets from {@code offset} on to new records. */
     public void endAt(long offset) {
         lowerCleaned(offset);
-        if (offset < log.marks().removed().offset()) {
-            change(() -> storeRemoved(offset));
+        if (offset < offset(REMOVED)) {
+            store(REMOVED, offset);
         }
     }
 
     /** Passes the marks on to this log's copy in another data folder. */
     public void copyTo(LogMarks copy) {
-        StoredMarks marks = log.marks();
-        if (marks.removed().isStored() || marks.removed().offset() > 0) {
-            copy.change(() -> copy.storeRemoved(marks.removed().offset()));
-        }
-        if (marks.cleaned().isStored()) {
-            copy.change(() -> copy.storeCleaned(marks.cleaned().offset()));
+        for (Mark mark : List.of(REMOVED, CLEANED, ONCE_CLEANED)) {
+            if (log.marks().has(mark) || offset(mark) > 0) {
+                copy.store(mark, offset(mark));
+            }
         }
     }
 
     /** Stores the mark even if it is 0, since a start would otherwise take the cleaned offset. That serves a lone log. */
     void beforeSwap(long removedOffset) throws IOException {
-        OffsetMark mark = log.marks().removed();
-        long offset = Math.max(removedOffset, mark.offset());
-        if (mark.isStored() || log.health.isRepairable()) {
-            storeRemoved(offset);
+        long offset = Math.max(removedOffset, offset(REMOVED));
+        if (log.marks().has(REMOVED) || log.health.isRepairable()) {
+            log.markFiles.store(REMOVED, offset);
         } else {
-            log.noteMarks(log.marks().withRemoved(mark.inMemoryAt(offset)));
+            log.markFiles.noteUnstored(offset);
         }
     }
 
-    private void storeRemoved(long offset) throws IOException {
-        log.noteMarks(log.marks().withRemoved(move(log.marks().removed(), offset)));
+    private long offset(Mark mark) {
+        return log.marks().offset(mark);
     }
 
-    private void storeCleaned(long offset) throws IOException {
-        log.noteMarks(log.marks().withCleaned(move(log.marks().cleaned(), offset)));
+    private void store(Mark mark, long offset) {
+        guard.change("marking the compaction of", () -> log.markFiles.store(mark, offset));
     }
 
-    private OffsetMark move(OffsetMark mark, long offset) throws IOException {
-        try {
-            log.noteNamesChanged();
-            return mark.moveTo(offset, log.environment.disk(), log.folder);
-        } catch (NoSuchFileException deleted) {
-            // The folder of a deleted topic may be gone before its log is closed.
-            return mark.inMemoryAt(offset);
-        }
-    }
-
-    private void change(LogGuard.Change change) {
-        guard.runRepeatable("marking the compaction of", () -> {
-            change.run();
-            return null;
+    /** The folder of a deleted topic may be gone before its log is closed. */
+    private void force() {
+        guard.change("marking the compaction of", () -> {
+            if (log.environment.disk().exists(log.folder)) {
+                log.environment.disk().forceDirectory(log.folder);
+            }
         });
     }
 }

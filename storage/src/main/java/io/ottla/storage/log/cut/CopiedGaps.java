@@ -3,6 +3,7 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Mark;
 import java.util.Optional;
 
 /** Keeps the {@link GapSource} of a follower's log, until the log is emptied. Used by the log's thread. */
@@ -20,8 +21,9 @@ public final class CopiedGaps {
      * as under a broker that does not know the mark.
      */
     public Optional<GapSource> source() {
-        return log.markFiles
-                .gapSource()
+        return log.marks()
+                .numbers(Mark.GAP_SOURCE)
+                .map(numbers -> new GapSource(numbers.get(0), Math.clamp(numbers.get(1), 0, Integer.MAX_VALUE)))
                 .filter(source -> log.epochs
                                 .at(Math.min(source.highWatermark(), log.logEndOffset()) - 1)
                                 .orElse(-1)
@@ -38,19 +40,11 @@ public final class CopiedGaps {
         // A new leader's high watermark may be behind that of the last one.
         long highWatermark = Math.max(
                 source.highWatermark(), source().map(GapSource::highWatermark).orElse(0L));
-        GapSource latest = new GapSource(highWatermark, source.leaderEpoch());
-        if (!log.markFiles.gapSource().equals(Optional.of(latest))) {
-            guard.runRepeatable("marking a gap in", () -> {
-                log.markFiles.markGapSource(latest);
-                return null;
-            });
-        }
+        long epoch = source.leaderEpoch();
+        guard.change("marking a gap in", () -> log.markFiles.store(Mark.GAP_SOURCE, highWatermark, epoch));
     }
 
     public void forget() {
-        guard.runRepeatable("unmarking the gaps in", () -> {
-            log.markFiles.forgetGapSource();
-            return null;
-        });
+        guard.change("unmarking the gaps in", () -> log.markFiles.store(Mark.GAP_SOURCE));
     }
 }

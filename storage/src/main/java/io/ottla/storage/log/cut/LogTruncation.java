@@ -10,6 +10,7 @@ import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.segment.LogSegment;
@@ -81,7 +82,7 @@ public final class LogTruncation implements LogGuard.Undo {
         }
         flusher.noteTruncated(offset);
         if (offset == log.logStartOffset()) {
-            log.markFiles.forgetGapSource();
+            log.markFiles.store(Mark.GAP_SOURCE);
         }
         log.producers.highWatermarkAdvanced(log.highWatermark());
     }
@@ -175,7 +176,7 @@ public final class LogTruncation implements LogGuard.Undo {
         delete(log.segments.removeFrom(0).reversed(), nowMs);
         // The mark of an empty log is for the batch that comes next.
         if (log.logStartOffset() < log.logEndOffset()) {
-            log.markFiles.forgetGapSource();
+            log.markFiles.store(Mark.GAP_SOURCE);
         }
         log.noteEmptied(logStartOffset);
         log.epochs.clear();

@@ -7,6 +7,7 @@ import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
@@ -42,11 +43,12 @@ record FoundLog(
             finishCreation(disk, request.folder());
         }
         StoredMarks marks = StoredMarks.take(disk, request.folder(), names);
+        health.noteRebuild(marks.rebuild());
         ListCheck check = new ListCheck(disk, request, expected, health, names);
         boolean isListed = check.list().isComplete();
         if (isListed) {
             ListedFiles listed = new ListedFiles(disk, request, expected, check.list());
-            names = listed.arrange(names, marks.removed().offset());
+            names = listed.arrange(names, marks.offset(Mark.REMOVED));
             if (listed.hasCutEnd()) {
                 health.mark(LogTrust.SHORT);
             }
@@ -96,7 +98,7 @@ record FoundLog(
 
     /** The end of the damage that an earlier run has found at this offset; 0 if there is none. */
     long knownDamageEnd(long offset) {
-        return expected.condition().damage().stream()
+        return expected.condition().withoutRebuild().stream()
                 .filter(range -> range.contains(offset))
                 .mapToLong(OffsetRange::toOffset)
                 .findFirst()

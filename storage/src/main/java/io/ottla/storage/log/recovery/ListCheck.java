@@ -8,7 +8,7 @@ import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
-import io.ottla.storage.log.state.OffsetMark;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.SegmentList.Entry;
 import io.ottla.storage.log.state.SegmentListFile;
@@ -91,7 +91,7 @@ final class ListCheck {
         long listedOffset = listed.isEmpty() ? firstBaseOffset : listed.firstKey();
         // The stored start of a tiered log tells nothing of its first local segment.
         if (!isKnown && expected.has(Kept.LOG_START) && !request.isTiered()) {
-            listedOffset = Math.min(listedOffset, formerlyMarkedOffset());
+            listedOffset = Math.min(listedOffset, Mark.FIRST_SEGMENT.offsetIn(names));
         }
         long startOffset = Math.max(request.logStartOffset(), listedOffset);
         if (startOffset >= firstBaseOffset) {
@@ -102,11 +102,6 @@ final class ListCheck {
         store();
         noteMissing(startOffset, firstBaseOffset);
         return OptionalLong.of(startOffset);
-    }
-
-    private long formerlyMarkedOffset() {
-        List<OffsetMark> marks = OffsetMark.in(names, FORMER_MARK);
-        return marks.isEmpty() ? 0 : marks.getLast().offset();
     }
 
     /** Adds the segments that an incomplete list lacks. */

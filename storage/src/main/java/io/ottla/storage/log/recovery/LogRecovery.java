@@ -4,7 +4,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.CutRecords;
-import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
@@ -12,7 +11,7 @@ import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
-import io.ottla.storage.log.state.MarkFiles;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.log.state.RecoveredFiles;
 import io.ottla.storage.log.state.RecoveredLog;
@@ -459,7 +458,7 @@ public final class LogRecovery {
     /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
     private long logStartOffset() {
         return request.isTiered()
-                ? Math.clamp(MarkFiles.startIn(folder.names()), request.logStartOffset(), firstOffset())
+                ? Math.clamp(folder.marks().offset(Mark.LOG_START), request.logStartOffset(), firstOffset())
                 : firstOffset();
     }
 
@@ -474,8 +473,6 @@ public final class LogRecovery {
                 !repaired && !epochs.haveChanged() && producers.areStored(segments),
                 list,
                 list.isPresent() ? listCheck.storedBytes() : 0,
-                MarkFiles.startIn(folder.names()),
-                GapSource.in(folder.names()),
                 MarkRecovery.recover(disk, folder, logEndOffset),
                 request.nowMs());
         LogCheckpoint checkpoint =

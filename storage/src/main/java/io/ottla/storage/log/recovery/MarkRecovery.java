@@ -2,55 +2,46 @@ package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.ShortageException;
-import io.ottla.storage.log.GapSource;
-import io.ottla.storage.log.state.OffsetMark;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Corrects the {@link StoredMarks} of a log that may have been compacted without them, as by Kafka. Its cleaned offset
- * then bounds what was removed. Without one, the log may be a fresh copy with gaps anywhere.
+ * Corrects the {@link StoredMarks} of a log that may have been compacted without them, as by Kafka. Such a log may lack
+ * tombstones anywhere, even above the cleaner's checkpoint, since it may have copied its leader's gaps.
  */
 final class MarkRecovery {
     private MarkRecovery() {}
 
     static StoredMarks recover(Disk disk, FoundLog folder, long logEndOffset) throws IOException {
         StoredMarks found = folder.marks();
+        Path path = folder.request().folder();
         OptionalLong cleanedOffset = folder.request().checkpoint().cleanedOffset();
         if (folder.hasOtherReplicas() && !folder.expected().has(ExpectedLog.Kept.COMPACTION_MARKS)) {
-            long gapsEnd =
-                    cleanedOffset.orElse(folder.request().config().cleanup().compacts() ? logEndOffset : 0);
-            long copiedGapsEnd =
-                    GapSource.in(folder.names()).map(GapSource::highWatermark).orElse(0L);
-            if (found.cleaned().isStored()) {
-                found.cleaned().delete(disk, folder.request().folder());
-            }
-            return raise(disk, folder, Math.max(gapsEnd, copiedGapsEnd)).withCleaned(StoredMarks.NONE.cleaned());
+            boolean mayHaveGaps = cleanedOffset.isPresent()
+                    || folder.request().config().cleanup().compacts();
+            return raise(found.store(Mark.CLEANED, List.of(), disk, path), mayHaveGaps ? logEndOffset : 0, disk, path);
         }
-        if (found.removed().isStored()) {
+        if (found.has(Mark.REMOVED)) {
             // No ledger tells which broker has last had a log without other replicas.
-            return folder.hasOtherReplicas() ? found : raise(disk, folder, cleanedOffset.orElse(0));
+            return folder.hasOtherReplicas() ? found : raise(found, cleanedOffset.orElse(0), disk, path);
         }
-        return cleanedOffset.isEmpty()
-                ? found
-                : found.withRemoved(found.removed().inMemoryAt(cleanedOffset.getAsLong()));
+        return cleanedOffset.isEmpty() ? found : found.withUnstored(cleanedOffset.getAsLong());
     }
 
-    private static StoredMarks raise(Disk disk, FoundLog folder, long removedOffset) throws IOException {
-        StoredMarks found = folder.marks();
-        Path path = folder.request().folder();
-        if (removedOffset <= found.removed().offset()) {
+    private static StoredMarks raise(StoredMarks found, long removedOffset, Disk disk, Path folder) throws IOException {
+        if (removedOffset <= found.offset(Mark.REMOVED)) {
             return found;
         }
         try {
-            OffsetMark raised = found.removed().moveTo(removedOffset, disk, path);
-            disk.forceDirectory(path);
-            return found.withRemoved(raised);
+            StoredMarks raised = found.store(Mark.REMOVED, List.of(removedOffset), disk, folder);
+            disk.forceDirectory(folder);
+            return raised;
         } catch (ShortageException full) {
-            found.removed().delete(disk, path);
-            return found.withRemoved(found.removed().inMemoryAt(removedOffset));
+            return found.store(Mark.REMOVED, List.of(), disk, folder).withUnstored(removedOffset);
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.ottla.storage.log.repair;
 
 import io.ottla.storage.Invariant;
-import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.producer.CompletedTransaction;
@@ -15,7 +15,6 @@ import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +47,11 @@ public final class LogRebuilds {
         fetchBelow(log.logEndOffset());
     }
 
+    /** Takes all records from the leader, since the log has skipped values for later ones that the partition has lost. */
+    public void fetchSkippedValues() {
+        change(new Rebuild(log.logStartOffset(), log.logEndOffset(), 0, log.logEndOffset()));
+    }
+
     /**
      * Takes the leader's records in the place of the segment whose damage they do not fit. A compacted log takes all up to
      * the last tombstone that it has removed, or a deleted key could return.
@@ -58,7 +62,7 @@ public final class LogRebuilds {
             fetchBelow(Math.max(
                     wanted.toOffset(), Math.min(compactor.marks().get().removedOffset(), log.highWatermark())));
         } else {
-            change(new Rebuild(repair.plan.range().fromOffset(), wanted.toOffset(), 0));
+            change(new Rebuild(repair.plan.range().fromOffset(), wanted.toOffset()));
         }
     }
 
@@ -67,42 +71,47 @@ public final class LogRebuilds {
                 .rebuild()
                 .filter(known -> known.fetches() || known.fetchedEndOffset() == endOffset)
                 .map(known -> new Rebuild(
-                        known.nextOffset(), Math.max(known.fetchedEndOffset(), endOffset), known.cleanedOffset()))
-                .orElse(new Rebuild(log.logStartOffset(), endOffset, 0)));
+                        known.nextOffset(),
+                        Math.max(known.fetchedEndOffset(), endOffset),
+                        known.cleanedOffset(),
+                        known.unfitEndOffset()))
+                .orElse(new Rebuild(log.logStartOffset(), endOffset)));
     }
 
     /** Begins at the log's start again, since the source has removed tombstones whose values the done part has. */
     public void startOver() {
-        log.health.rebuild().ifPresent(known -> change(new Rebuild(log.logStartOffset(), known.fetchedEndOffset(), 0)));
+        log.health.rebuild().ifPresent(known -> change(known.at(log.logStartOffset(), 0)));
     }
 
     /** Keeps the log's own records in the remaining segments. */
     public void stopFetching() {
-        log.health.rebuild().ifPresent(known -> change(new Rebuild(known.nextOffset(), 0, 0)));
+        log.health.rebuild().ifPresent(known -> change(new Rebuild(known.nextOffset(), 0)));
     }
 
     /**
-     * The offsets where this log has removed tombstones whose values the done part has brought back. A reader must not
-     * pass them before they are rebuilt too.
+     * The offsets that a reader must not pass before they are rebuilt. The log has skipped live values there, or removed
+     * tombstones whose values the done part has brought back.
      */
-    public Optional<OffsetRange> lackedTombstones() {
-        return log.health
-                .rebuild()
-                .filter(known -> known.nextOffset() > log.logStartOffset())
-                .flatMap(known -> {
-                    long fromOffset = Math.max(known.nextOffset(), known.cleanedOffset());
-                    long toOffset = Math.min(
-                            known.fetchedEndOffset(), compactor.marks().get().removedOffset());
-                    return fromOffset < toOffset
-                            ? Optional.of(new OffsetRange(fromOffset, toOffset))
-                            : Optional.empty();
-                });
+    public Optional<OffsetRange> unfitRange() {
+        if (!fetches()) {
+            return Optional.empty();
+        }
+        Rebuild known = log.health.rebuild().orElseThrow();
+        long fromOffset = Math.max(known.nextOffset(), known.cleanedOffset());
+        long toOffset =
+                Math.min(known.fetchedEndOffset(), compactor.marks().get().removedOffset());
+        if (known.nextOffset() < known.unfitEndOffset()) {
+            return Optional.of(new OffsetRange(known.nextOffset(), Math.max(known.unfitEndOffset(), toOffset)));
+        }
+        return known.nextOffset() > log.logStartOffset() && fromOffset < toOffset
+                ? Optional.of(new OffsetRange(fromOffset, toOffset))
+                : Optional.empty();
     }
 
     /** Returns false after a shortage. */
     boolean tryToBeginAt(long offset, long nowMs) throws IOException {
         try {
-            store(Optional.of(new Rebuild(offset, 0, 0)));
+            store(new Rebuild(offset, 0));
             return true;
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);
@@ -121,10 +130,7 @@ public final class LogRebuilds {
         try {
             log.snapshots.deleteWhere(offset -> offset < endOffset && (isFirst || offset > baseOffset));
             log.snapshots.replace(endOffset, repair.producers.snapshot());
-            store(Optional.of(new Rebuild(
-                    endOffset,
-                    known.fetchedEndOffset(),
-                    isFirst ? cleanedOffset : Math.min(known.cleanedOffset(), cleanedOffset))));
+            store(known.at(endOffset, isFirst ? cleanedOffset : Math.min(known.cleanedOffset(), cleanedOffset)));
             return true;
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);
@@ -151,7 +157,8 @@ public final class LogRebuilds {
             active.collectAborted(0, Long.MAX_VALUE, listed);
             boolean isIndexRight = replayProducers(active, nowMs).equals(listed);
             if (isIndexRight) {
-                store(Optional.empty());
+                log.markFiles.store(Mark.REBUILD);
+                log.health.noteRebuild(Optional.empty());
                 log.health.noteProducersRebuilt();
             }
             return isIndexRight;
@@ -181,26 +188,16 @@ public final class LogRebuilds {
     }
 
     private void change(Rebuild progress) {
-        guard.runRepeatable("repairing", () -> {
-            store(Optional.of(progress));
-            return null;
-        });
+        guard.change("repairing", () -> store(progress));
     }
 
-    /** File systems keep the order of changes to names, so the file is never ahead of the segments. */
-    private void store(Optional<Rebuild> progress) throws IOException {
-        Disk disk = log.environment.disk();
-        Optional<Path> former = log.marks().rebuild().map(stored -> log.folder.resolve(stored.fileName()));
-        Optional<Path> next = progress.map(wanted -> log.folder.resolve(wanted.fileName()));
-        if (next.isEmpty()) {
-            disk.delete(former.orElseThrow());
-        } else if (former.isEmpty() || !disk.exists(former.get())) {
-            disk.open(next.get(), Disk.Mode.CREATE).close();
-        } else if (!next.equals(former)) {
-            disk.rename(former.get(), next.get());
-        }
-        log.noteMarks(log.marks().withRebuild(progress));
-        log.health.noteRebuild(progress);
-        log.noteNamesChanged();
+    private void store(Rebuild progress) throws IOException {
+        log.markFiles.store(
+                Mark.REBUILD,
+                progress.nextOffset(),
+                progress.fetchedEndOffset(),
+                progress.cleanedOffset(),
+                progress.unfitEndOffset());
+        log.health.noteRebuild(Optional.of(progress));
     }
 }

@@ -33,7 +33,10 @@ public record SourceTerms(boolean mayLack, boolean mayAdd, long abortedFromOffse
                 || Math.min(source.removedOffset(), range.toOffset()) <= own.cleanedOffset();
         boolean undoesNoDeletion = own.removedOffset() <= Math.max(range.fromOffset(), source.cleanedOffset());
         return new SourceTerms(
-                areInSync && missesNoDeletion, undoesNoDeletion, source.cleanedOffset(), everCleanedOffset);
+                areInSync && !source.isUnfit() && missesNoDeletion,
+                undoesNoDeletion,
+                source.cleanedOffset(),
+                everCleanedOffset);
     }
 
     /** @param dueOffset the end of the batch before it */

@@ -124,6 +124,14 @@ public final class LogGuard {
         }
     }
 
+    /** Like {@link #runRepeatable}, for a step without a result. */
+    public void change(String doing, Change change) {
+        runRepeatable(doing, () -> {
+            change.run();
+            return null;
+        });
+    }
+
     /** Runs a step that may append. If it fails with a shortage, its changes are undone. */
     public <T> T runOrTakeBack(String doing, Step<T> step) {
         begin(doing);

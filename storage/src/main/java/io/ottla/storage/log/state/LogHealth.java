@@ -28,7 +28,7 @@ public final class LogHealth {
 
     public LogHealth(LogCondition condition) {
         this.trust = condition.trust();
-        this.damage = condition.damage();
+        this.damage = condition.withoutRebuild();
     }
 
     /** Calls {@code listener} after each change. From now on, the log also keeps a list of its segments. */
@@ -43,7 +43,8 @@ public final class LogHealth {
 
     /** The facts for the next start. It tries again where the disk has only refused to read. */
     public LogCondition condition() {
-        return new LogCondition(trust, hasOnlyReadErrors ? List.of() : damage);
+        LogCondition condition = new LogCondition(trust, hasOnlyReadErrors ? List.of() : damage);
+        return rebuild.map(condition::withRebuild).orElse(condition);
     }
 
     public LogTrust trust() {
@@ -124,6 +125,9 @@ public final class LogHealth {
 
     public void noteRebuild(Optional<Rebuild> progress) {
         rebuild = progress;
+        if (onChange != null) {
+            onChange.run();
+        }
     }
 
     private boolean add(long fromOffset, long toOffset) {

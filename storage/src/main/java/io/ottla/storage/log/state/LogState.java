@@ -42,7 +42,6 @@ public final class LogState {
     public final LogHealth health;
     public final SegmentListFile segmentList;
     public final MarkFiles markFiles;
-    private StoredMarks marks;
     private List<CutFile> cutFiles;
     /** Null unless the cut files have changed since {@link #cutFiles} was built. A cut changes one for each segment. */
     private Set<CutFile> changedCutFiles;
@@ -100,8 +99,7 @@ public final class LogState {
                 .map(stored -> stored.within(found.checkpoint().logStartOffset(), found.logEndOffset())));
         health.noteProducersRebuilt();
         this.segmentList = new SegmentListFile(this, files);
-        this.markFiles = new MarkFiles(this, files);
-        this.marks = files.marks();
+        this.markFiles = new MarkFiles(this, files.marks());
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
             segments.add(new LogSegment(environment.files(), folder, facts, files.recoveredMs(), drawJitterMs()));
@@ -244,11 +242,7 @@ public final class LogState {
     }
 
     public StoredMarks marks() {
-        return marks;
-    }
-
-    public void noteMarks(StoredMarks changed) {
-        marks = changed;
+        return markFiles.get();
     }
 
     public long highWatermark() {

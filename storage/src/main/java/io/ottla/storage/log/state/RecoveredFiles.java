@@ -1,7 +1,6 @@
 package io.ottla.storage.log.state;
 
 import io.ottla.storage.log.CutFile;
-import io.ottla.storage.log.GapSource;
 import io.ottla.storage.segment.SegmentFacts;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Optional;
  *     nothing, unless the log changes before it
  * @param list empty if the log has no list of segments yet
  * @param listBytes the size of the list's file
- * @param markedStartOffset the start in the {@link MarkFiles}; 0 without a mark
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -28,8 +26,6 @@ public record RecoveredFiles(
         boolean unchanged,
         Optional<SegmentList> list,
         long listBytes,
-        long markedStartOffset,
-        Optional<GapSource> gapSource,
         StoredMarks marks,
         long recoveredMs) {
 
@@ -38,17 +34,6 @@ public record RecoveredFiles(
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(
-                newFolder,
-                segments,
-                snapshots,
-                cutFiles,
-                false,
-                list,
-                listBytes,
-                markedStartOffset,
-                gapSource,
-                marks,
-                recoveredMs);
+        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, list, listBytes, marks, recoveredMs);
     }
 }

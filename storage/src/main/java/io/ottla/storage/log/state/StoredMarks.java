@@ -3,62 +3,76 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.Rebuild;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The files with a log's {@link CompactionMarks}.
+ * The {@link Mark}s in a log's folder. Immutable.
  *
- * @param cleaned the cleaned offset that a copy has from its sources. The log's own is in the cleaner's checkpoint
- * @param onceCleaned the highest cleaned offset that a repair has taken back
- * @param rebuild the stored progress of a repair
+ * @param unstoredOffset the removed offset while it has no file, as in a log without other replicas
  */
-public record StoredMarks(OffsetMark removed, OffsetMark cleaned, OffsetMark onceCleaned, Optional<Rebuild> rebuild) {
-    public static final StoredMarks NONE = new StoredMarks(
-            new OffsetMark("removed-below-", 0, false),
-            new OffsetMark("cleaned-below-", 0, false),
-            new OffsetMark("once-cleaned-below-", 0, false),
-            Optional.empty());
+public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset) {
+    private static final StoredMarks NONE = new StoredMarks(Map.of(), 0);
 
-    /** Returns the marks in a folder with these files. Of several, the one that promises least stays. */
+    /** Returns the marks in a folder with these files. Of several, only the one that promises least stays. */
     public static StoredMarks take(Disk disk, Path folder, List<String> names) throws IOException {
-        List<OffsetMark> removed = OffsetMark.in(names, NONE.removed.prefix());
-        List<OffsetMark> cleaned = OffsetMark.in(names, NONE.cleaned.prefix());
-        List<OffsetMark> onceCleaned = OffsetMark.in(names, NONE.onceCleaned.prefix());
-        List<Rebuild> rebuilds = Rebuild.in(names);
-        for (int i = 1; i < rebuilds.size(); i++) {
-            disk.delete(folder.resolve(rebuilds.get(i).fileName()));
+        Map<Mark, List<Long>> files = new EnumMap<>(Mark.class);
+        for (Mark mark : Mark.values()) {
+            for (List<Long> numbers : mark.in(names)) {
+                if (files.putIfAbsent(mark, numbers) != null) {
+                    disk.delete(folder.resolve(mark.fileName(numbers)));
+                }
+            }
         }
-        return removed.isEmpty() && cleaned.isEmpty() && onceCleaned.isEmpty() && rebuilds.isEmpty()
-                ? NONE
-                : new StoredMarks(
-                        keepFirst(removed.reversed(), disk, folder).orElse(NONE.removed),
-                        keepFirst(cleaned, disk, folder).orElse(NONE.cleaned),
-                        keepFirst(onceCleaned.reversed(), disk, folder).orElse(NONE.onceCleaned),
-                        rebuilds.stream().findFirst());
+        return files.isEmpty() ? NONE : new StoredMarks(files, 0);
     }
 
-    private static Optional<OffsetMark> keepFirst(List<OffsetMark> marks, Disk disk, Path folder) throws IOException {
-        for (int i = 1; i < marks.size(); i++) {
-            marks.get(i).delete(disk, folder);
+    public Optional<List<Long>> numbers(Mark mark) {
+        return Optional.ofNullable(files.get(mark));
+    }
+
+    public boolean has(Mark mark) {
+        return files.containsKey(mark);
+    }
+
+    /** The mark's first number; 0 without the mark. */
+    public long offset(Mark mark) {
+        return has(mark) ? files.get(mark).getFirst() : mark == Mark.REMOVED ? unstoredOffset : 0;
+    }
+
+    public Optional<Rebuild> rebuild() {
+        return numbers(Mark.REBUILD).map(Rebuild::of);
+    }
+
+    public StoredMarks withUnstored(long removedOffset) {
+        return new StoredMarks(files, removedOffset);
+    }
+
+    /** Creates or renames a mark's file, or deletes it if there are no numbers. Returns the new marks. */
+    public StoredMarks store(Mark mark, List<Long> numbers, Disk disk, Path folder) throws IOException {
+        if (numbers.equals(files.getOrDefault(mark, List.of()))) {
+            return this;
         }
-        return marks.stream().findFirst();
-    }
-
-    public StoredMarks withRemoved(OffsetMark mark) {
-        return new StoredMarks(mark, cleaned, onceCleaned, rebuild);
-    }
-
-    public StoredMarks withCleaned(OffsetMark mark) {
-        return new StoredMarks(removed, mark, onceCleaned, rebuild);
-    }
-
-    public StoredMarks withOnceCleaned(OffsetMark mark) {
-        return new StoredMarks(removed, cleaned, mark, rebuild);
-    }
-
-    public StoredMarks withRebuild(Optional<Rebuild> progress) {
-        return new StoredMarks(removed, cleaned, onceCleaned, progress);
+        Path former = folder.resolve(mark.fileName(files.getOrDefault(mark, numbers)));
+        try {
+            if (numbers.isEmpty()) {
+                disk.delete(former);
+            } else if (has(mark) && disk.exists(former)) {
+                disk.rename(former, folder.resolve(mark.fileName(numbers)));
+            } else {
+                disk.open(folder.resolve(mark.fileName(numbers)), Disk.Mode.CREATE)
+                        .close();
+            }
+        } catch (NoSuchFileException deleted) {
+            // The folder of a deleted topic may be gone before its log is closed.
+        }
+        Map<Mark, List<Long>> changed = new EnumMap<>(Mark.class);
+        changed.putAll(files);
+        changed.compute(mark, (same, before) -> numbers.isEmpty() ? null : numbers);
+        return new StoredMarks(changed, unstoredOffset);
     }
 }

@@ -56,7 +56,7 @@ final class GapGate {
                     .marks()
                     .beforeCopy(theirs.map(CompactionMarks::cleanedOffset).orElse(0L));
         }
-        return isHarmless ? () -> true : () -> pass(one, theirs, data.highWatermark(), sentMs, turn);
+        return isHarmless ? () -> true : () -> pass(one, theirs, data.highWatermark(), turn);
     }
 
     private static void renew(
@@ -91,12 +91,11 @@ final class GapGate {
         return open.isEmpty();
     }
 
-    private boolean pass(
-            CopiedPartition one, Optional<CompactionMarks> theirs, long highWatermark, long sentMs, ShardTurn turn) {
+    private boolean pass(CopiedPartition one, Optional<CompactionMarks> theirs, long highWatermark, ShardTurn turn) {
         PartitionLog log = one.partition().log();
         long removedOffset = theirs.map(CompactionMarks::removedOffset).orElse(highWatermark);
         if (theirs.isEmpty() || log.stagedEndOffset() < removedOffset) {
-            if (!isPermitted(one, theirs.isPresent(), sentMs, turn)) {
+            if (!isPermitted(one, turn)) {
                 return false;
             }
             log.compactor().marks().raiseRemoved(removedOffset);
@@ -105,19 +104,14 @@ final class GapGate {
         return true;
     }
 
-    private boolean isPermitted(CopiedPartition one, boolean hasMarks, long sentMs, ShardTurn turn) {
-        PartitionLog log = one.partition().log();
-        CompactionConfig config = one.partition().settings().log().compaction();
-        // The batches before the gap are written first. They may be recent, or end a transaction.
-        if (!one.permit().isValid(config, turn.nowMs()) && !log.hasStaged()) {
-            boolean isRecent = !hasMarks && GapPermit.isRecent(log.search().lastTimestamp(), config, turn.nowMs());
-            if (isRecent) {
-                one.permit().grant(sentMs);
-            } else if (repairs().isPresent()) {
-                repairs().get().stale(one.partition(), turn);
-                one.awaitRebuild();
-            }
+    private boolean isPermitted(CopiedPartition one, ShardTurn turn) {
+        Partition partition = one.partition();
+        boolean isValid = one.permit().isValid(partition.settings().log().compaction(), turn.nowMs());
+        // The batches before the gap are written first. They may end a transaction.
+        if (!isValid && !partition.log().hasStaged() && repairs().isPresent()) {
+            repairs().get().stale(partition, turn);
+            one.awaitRebuild();
         }
-        return one.permit().isValid(config, turn.nowMs());
+        return isValid;
     }
 }

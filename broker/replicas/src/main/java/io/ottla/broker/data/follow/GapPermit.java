@@ -11,8 +11,6 @@ import io.ottla.wire.batch.RecordBatch;
  * <ul>
  *   <li>The follower's log is empty.
  *   <li>It was copied from logs that were cleaned up to that offset, and the leader will end its open transactions.
- *   <li>The leader tells no marks, and the follower's last records are younger than {@code delete.retention.ms}. All
- *       later tombstones are younger still.
  * </ul>
  *
  * <p>The permit lasts while the follower goes on fetching, since the leader keeps what such a follower lacks.
@@ -21,9 +19,6 @@ import io.ottla.wire.batch.RecordBatch;
  */
 public final class GapPermit {
     private static final long NEVER = Long.MIN_VALUE / 2;
-
-    /** The clocks of producers and brokers may differ by this much, however short the topic's retention is. */
-    private static final long CLOCK_ERROR_MS = 5_000;
 
     /** The time at which the last fetch was sent that makes the leader keep tombstones for this log. */
     private long renewedMs = NEVER;
@@ -63,10 +58,5 @@ public final class GapPermit {
      */
     public static boolean continuesTransaction(RecordBatch batch) {
         return batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl());
-    }
-
-    /** True if no tombstone after a record with this timestamp can have expired. One far in the future proves nothing. */
-    static boolean isRecent(long timestampMs, CompactionConfig config, long nowMs) {
-        return timestampMs >= 0 && Math.abs(nowMs - timestampMs) < config.deleteRetentionMs() / 2 - CLOCK_ERROR_MS;
     }
 }

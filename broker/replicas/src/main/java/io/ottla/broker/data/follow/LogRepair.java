@@ -73,32 +73,27 @@ final class LogRepair {
     }
 
     /**
-     * Begins an unfinished copy anew if the leader lacks records of its source, as after an unclean election. This
+     * Begins to rebuild an unfinished copy if the leader lacks records of its source, as after an unclean election. This
      * comes before the first fetch, which could bring the replica in sync.
      */
     void checkGaps(CopiedPartition one, GapSource source, Ended then) {
         Partition partition = one.partition();
+        Runnable rebuild = () -> {
+            partition.log().rebuilds().fetchSkippedValues();
+            partition.log().cuts().gaps().forget();
+        };
         leaders.endOfEpoch(leader, partition.name(), one.ask().leaderEpoch(), source.leaderEpoch(), (outcome, turn) -> {
             if (!(outcome instanceof Outcome.Answered<Long> end) || !one.isWhereItAsked()) {
                 then.ended(Optional.of(Fault.Plain.NO_OFFSET));
             } else if (end.response() >= 0
                     && end.response() < source.highWatermark()
                     && one.doubtedSource().isPresent()) {
-                copyAnew(partition, turn, then);
+                cuts.change(partition, turn, rebuild, then);
             } else {
                 one.confirmGaps();
                 then.ended(Optional.empty());
             }
         });
-    }
-
-    private void copyAnew(Partition partition, ShardTurn turn, Ended then) {
-        PartitionLog log = partition.log();
-        if (log.logStartOffset() < log.logEndOffset()) {
-            cuts.cut(partition, log.logStartOffset(), CutFile.Reason.DIVERGED, turn, then);
-        } else {
-            cuts.change(partition, turn, log.cuts().gaps()::forget, then);
-        }
     }
 
     /** Removes records that the leader does not have. Beyond {@code theirEnd}, the two logs differ. */

@@ -77,7 +77,7 @@ public final class ColdReadGate {
             markEndOf(damage.get(), partition, turn);
         }
         long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
-        if (!isForLeader && isInDoubt(partition, startOffset)) {
+        if (!isForLeader && isInDoubt(partition, startOffset, reader)) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
@@ -97,13 +97,15 @@ public final class ColdReadGate {
         return null;
     }
 
-    private static boolean isInDoubt(Partition partition, long offset) {
+    /** A follower that is being rebuilt may have the last sound copy of a batch, so it serves the repairs of others. */
+    private static boolean isInDoubt(Partition partition, long offset, PartitionReader reader) {
         PartitionLog log = partition.log();
         return log.health().isInDoubtedGap(offset)
                 || (log.health().rebuild().isPresent()
                         && partition.leadership().replicated()
+                        && (partition.leadership().leads() || !reader.isForRepair())
                         && log.rebuilds()
-                                .lackedTombstones()
+                                .unfitRange()
                                 .filter(range -> range.contains(offset))
                                 .isPresent());
     }

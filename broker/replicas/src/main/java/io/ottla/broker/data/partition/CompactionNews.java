@@ -21,10 +21,16 @@ public record CompactionNews(CompactionMarks marks, long lackedOffset) {
     /** Empty if the log was never compacted, and will not be. Called on the partition's shard. */
     public static Optional<CompactionNews> of(Partition partition) {
         LogCompactor compactor = partition.log().compactor();
-        return partition.settings().log().cleanup().compacts()
-                        || compactor.cleanedOffset().isPresent()
-                ? Optional.of(new CompactionNews(compactor.marks().get(), partition.lackedOffset()))
-                : Optional.empty();
+        if (!partition.settings().log().cleanup().compacts()
+                && compactor.cleanedOffset().isEmpty()) {
+            return Optional.empty();
+        }
+        CompactionMarks marks = compactor.marks().get();
+        if (!partition.leadership().leads()
+                && partition.log().rebuilds().unfitRange().isPresent()) {
+            marks = new CompactionMarks(CompactionMarks.UNFIT, marks.cleanedOffset());
+        }
+        return Optional.of(new CompactionNews(marks, partition.lackedOffset()));
     }
 
     /** A later release may add numbers. A field that is too short counts as absent. */

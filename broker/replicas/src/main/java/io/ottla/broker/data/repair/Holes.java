@@ -118,7 +118,7 @@ final class Holes {
         return Stream.of(
                         log.health().damage().stream(),
                         log.health().doubtedGaps().stream(),
-                        log.rebuilds().lackedTombstones().stream())
+                        log.rebuilds().unfitRange().stream())
                 .flatMap(ranges -> ranges)
                 .sorted(Comparator.comparingLong(OffsetRange::fromOffset));
     }

@@ -115,7 +115,7 @@ final class RebuildSource {
                     ? turn.steadyMs()
                     : heardMs;
             then.accept(
-                    epoch == partition.leadership().epoch() && answer instanceof RangeReads.Sent sent
+                    epoch == partition.leadership().epoch() && answer instanceof RangeReads.Sent sent && isFit(sent)
                             ? received(sent, repair, offset, sentMs)
                             : silence());
         };
@@ -124,6 +124,11 @@ final class RebuildSource {
         } else {
             reads.read(partition, sourceId, offset, reads.bytesMax(), answered);
         }
+    }
+
+    /** A follower may have diverged from this leader, or be half rebuilt itself. */
+    private boolean isFit(RangeReads.Sent sent) {
+        return !partition.leadership().leads() || !(sent.marks().isUnfit() || hasOtherEpochs(sent));
     }
 
     private boolean hasOtherEpochs(RangeReads.Sent sent) {

@@ -127,7 +127,7 @@ final class TroubledReplica {
         // A leader's own records are the partition's.
         boolean keepsOwn = !partition.leadership().replicated()
                 || (partition.leadership().leads()
-                        && log.rebuilds().lackedTombstones().isEmpty());
+                        && log.rebuilds().unfitRange().isEmpty());
         if (isOnline() && keepsOwn && log.rebuilds().fetches()) {
             table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
         }
@@ -267,7 +267,7 @@ final class TroubledReplica {
         }
         machine.gaveUp(hole);
         if (isOnline()
-                && log.rebuilds().lackedTombstones().filter(hole::overlaps).isPresent()) {
+                && log.rebuilds().unfitRange().filter(hole::overlaps).isPresent()) {
             table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
         }
     }

@@ -18,20 +18,6 @@ class GapPermitTest {
     }
 
     @Test
-    void aRecordIsRecentForHalfTheRetention() {
-        assertThat(GapPermit.isRecent(NOW_MS - 11 * HOUR_MS, DAY, NOW_MS)).isTrue();
-        assertThat(GapPermit.isRecent(NOW_MS - 12 * HOUR_MS, DAY, NOW_MS)).isFalse();
-        assertThat(GapPermit.isRecent(0, retaining(Long.MAX_VALUE), NOW_MS)).isTrue();
-    }
-
-    @Test
-    void doubtfulTimestampsAreNotRecent() {
-        assertThat(GapPermit.isRecent(NOW_MS + 13 * HOUR_MS, DAY, NOW_MS)).isFalse();
-        assertThat(GapPermit.isRecent(-1, DAY, HOUR_MS)).isFalse();
-        assertThat(GapPermit.isRecent(NOW_MS, SECOND, NOW_MS)).isFalse();
-    }
-
-    @Test
     void fetchingAloneGivesNoPermit() {
         permit.answered(false, DAY, NOW_MS, NOW_MS);
 

@@ -103,6 +103,25 @@ class CostOfReturnTest {
     }
 
     @Test
+    void aLeaderOnKafkaSendsTheLogOnceThoughTheLastRecordLooksRecent() {
+        partition = new ScriptedPartition(1, ClusterPlan.Trait.KAFKA_PEER, node -> "\nottla.tombstone.hold.ms=0");
+        cluster = partition.cluster;
+        absence = new LongAbsence(partition, 3);
+        IntStream.range(0, 15).forEach(key -> partition.append(old(key)));
+        absence.prepare();
+        partition.configure("min.cleanable.dirty.ratio", "0");
+        partition.configure("delete.retention.ms", "20000");
+        long returnMs = partition.nowMs() + 70_000;
+        partition.append(new BatchBuilder().append(returnMs, Records.bytes("ahead"), new byte[1]));
+        cluster.host(3).kill();
+        absence.compactWithoutIt();
+        assertThat(partition.nowMs()).isLessThan(returnMs);
+        cluster.run(returnMs - partition.nowMs());
+
+        assertThat(bytesOfReturn(() -> {})).isBetween(15L * BATCH_BYTES, oneCopy());
+    }
+
+    @Test
     void theLeaderKnowsWhatItHasRemovedAfterAMoveAndAKill() {
         found(0);
         leaveAfter(3);

@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.DiskFullException;
@@ -145,6 +146,15 @@ class RangeRepairTest {
         assertThat(partition.read(3, 0).errorCode()).isZero();
         assertThat(partition.read(3, partition.rebuiltOffset(3)).errorCode())
                 .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        long rebuiltOffset = partition.rebuiltOffset(3);
+        Path ledger = partition.log(3).folder().resolveSibling("ottla-ledger");
+        partition.restart(
+                3,
+                () -> assertThat(new String(partition.files(3).copyOf(ledger), UTF_8))
+                        .as("release 1.2.0 takes the rest for damage")
+                        .contains(" " + rebuiltOffset + " " + Long.MAX_VALUE));
+        assertThat(partition.log(3).health().damage()).isEmpty();
+
         cluster.host(3).disk().heal();
         partition.awaitSound();
         assertThat(partition.keys(3)).doesNotContain("deleted");

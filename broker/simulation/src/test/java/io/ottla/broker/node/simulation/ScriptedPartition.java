@@ -49,7 +49,11 @@ final class ScriptedPartition implements AutoCloseable {
 
     /** @param more returns further lines for the settings of a node */
     ScriptedPartition(long seed, IntFunction<String> more) {
-        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.SEVERAL_FOLDERS), more);
+        this(seed, ClusterPlan.Trait.SEVERAL_FOLDERS, more);
+    }
+
+    ScriptedPartition(long seed, ClusterPlan.Trait trait, IntFunction<String> more) {
+        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(trait), more);
         cluster = new SimulatedCluster(plan, new SplittableRandom(seed));
         cluster.found();
         cluster.clients().stopWriting();

@@ -113,6 +113,45 @@ class UnfinishedCopyTest {
     }
 
     @Test
+    void theCopyRepairsANewLeaderThatIsDamagedInTheCopiedPart() {
+        writeOldValue();
+        leaveSecondBehind();
+        copyPastGap();
+        partition.flip(2, 1);
+
+        loseSourceAndElect(2);
+
+        assertThat(ScriptedPartition.ALL)
+                .allMatch(node -> partition.offsets(node).containsAll(List.of(1L, 3L)));
+        assertThat(partition.log(3).truncations()).isZero();
+    }
+
+    @Test
+    void aCopyThatLeadsBeforeItHasTheOldValueServesNoReader() {
+        writeOldValue();
+        leaveSecondBehind();
+        copyPastGap();
+        partition.blockRepairs(3);
+        loseDisk(1);
+        cluster.hosts().forEach(SimulatedHost::start);
+        cluster.operator().unset(COPIER, RATE);
+        partition.await(
+                "the copy is in sync",
+                () -> partition.state().leader() == 2 && partition.state().isr().contains(3));
+
+        leave(2);
+        partition.await("another node leads", () -> partition.state().hasLeader());
+        cluster.operator().prefer(partition.id(), 3);
+        cluster.run(3_000);
+        assertThat(partition.read(3, 0).errorCode()).isNotZero();
+
+        cluster.host(3).disk().heal();
+        partition.start(2);
+        partition.awaitSound();
+        assertThat(partition.keys(3)).contains(KEY);
+    }
+
+    @Test
     void theCopyStaysUnfinishedThroughAMoveAndAKill() {
         writeOldValue();
         leaveSecondBehind();
