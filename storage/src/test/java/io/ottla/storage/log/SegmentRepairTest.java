@@ -139,7 +139,7 @@ class SegmentRepairTest {
         flip(bed, 0, RECORD_BIT);
         bed.source = bed.source.subList(1, bed.source.size());
 
-        assertThat(bed.repair()).isEqualTo(Next.TERMS_BROKEN);
+        assertThat(bed.repair()).isEqualTo(Next.MISFIT);
         assertThat(bed.logs.disk.list(bed.logs.folder)).noneMatch(name -> name.endsWith(".cleaned"));
     }
 
@@ -148,7 +148,7 @@ class SegmentRepairTest {
         flip(bed, 0, RECORD_BIT);
         bed.source.getFirst().stampLeaderEpoch(1);
 
-        assertThat(bed.repair()).isEqualTo(Next.OTHER_HISTORY);
+        assertThat(bed.repair()).isEqualTo(Next.MISFIT);
     }
 
     /** Damages the first batch of an aborted transaction, and lets a start read all later state without it. */

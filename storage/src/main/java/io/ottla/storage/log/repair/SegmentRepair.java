@@ -67,10 +67,8 @@ public final class SegmentRepair {
         COPY,
         /** Fetch the {@link #wanted} offsets, and call {@link #fill}. */
         FILL,
-        /** The same from another replica, since the terms do not allow this one's batches. */
-        TERMS_BROKEN,
-        /** The same from another replica, since this one's batches have other epochs or borders than the log's. */
-        OTHER_HISTORY,
+        /** The same from another replica, since this one's batches break the terms, or have other epochs or borders. */
+        MISFIT,
         /** The segment is complete. */
         SWAP,
         /** One file cannot hold the segment. Note the {@link #rest} as damage, and the next repair splits it off. */
@@ -198,7 +196,7 @@ public final class SegmentRepair {
     private Optional<Next> passGap(SourceTerms terms) {
         boolean isConfirmed = old.confirmsGapUpTo(damagedToOffset);
         if (!isConfirmed && !terms.mayLack()) {
-            return Optional.of(Next.TERMS_BROKEN);
+            return Optional.of(Next.MISFIT);
         }
         differs |= !isConfirmed;
         nextOffset = damagedToOffset;
@@ -209,7 +207,7 @@ public final class SegmentRepair {
         if (batch.baseOffset() < writtenOffset
                 || batch.nextOffset() > plan.range().toOffset()
                 || !(takesAll() || hasOwnEpoch(batch))) {
-            return Optional.of(Next.OTHER_HISTORY);
+            return Optional.of(Next.MISFIT);
         }
         long sizeBytes = (long) writtenBytes() + batch.sizeInBytes();
         boolean isFull =
@@ -226,7 +224,7 @@ public final class SegmentRepair {
 
         boolean isConfirmed = old.confirms(batch);
         if (!isConfirmed && !terms.admits(batch, nextOffset)) {
-            return Optional.of(Next.TERMS_BROKEN);
+            return Optional.of(Next.MISFIT);
         }
         differs |= !isConfirmed;
         if (!hasOwnEpoch(batch)) {
@@ -289,7 +287,6 @@ public final class SegmentRepair {
             }
             return next;
         } catch (IOException refused) {
-
             throw StorageFailure.of(
                     plan.folder().toAbsolutePath().getParent(),
                     "repairing " + plan.folder().getFileName(),

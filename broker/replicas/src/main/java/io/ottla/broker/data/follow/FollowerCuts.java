@@ -122,7 +122,8 @@ final class FollowerCuts {
                                 then.ended(OUTDATED);
                                 return;
                             }
-                            Optional<Throwable> refusal = failure.or(() -> FollowerRoom.refusalOfCut(partition, disk));
+                            Optional<Throwable> refusal = failure.or(() ->
+                                    CutTask.lackOfRoom(disk, partition.log().folder()));
                             if (refusal.isPresent()) {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(faultOf(partition, refusal.get(), turn));
@@ -153,7 +154,7 @@ final class FollowerCuts {
     void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         PartitionLog log = partition.log();
         if (isAvailable(partition)
-                && !FollowerRoom.admitsRestart(partition, table.environment().disk())) {
+                && CutTask.lackOfRoom(table.environment().disk(), log.folder()).orElse(null) instanceof Shortage) {
             change(partition, turn, () -> log.advanceLogStartOffset(log.highWatermark()), fault -> then.ended(NO_ROOM));
         } else if (isAvailable(partition) && log.retention().needsStepsUpTo(log.highWatermark())) {
             change(

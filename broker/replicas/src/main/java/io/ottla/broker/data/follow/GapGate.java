@@ -3,19 +3,13 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.compaction.CompactionConfig;
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.partition.PartitionLog;
-import io.ottla.wire.batch.BatchCursor;
-import io.ottla.wire.batch.LegacyBatch;
-import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.io.MalformedMessage;
+import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -62,33 +56,21 @@ final class GapGate {
     private static void renew(
             CopiedPartition one, Optional<CompactionMarks> theirs, ByteBuffer records, long sentMs, long nowMs) {
         PartitionLog log = one.partition().log();
-        CompactionConfig config = one.partition().settings().log().compaction();
-        GapPermit permit = one.permit();
-        long removedOffset = theirs.map(CompactionMarks::removedOffset).orElse(0L);
-        long cleanedOffset = log.compactor().marks().get().cleanedOffset();
-        permit.noteRemoved(removedOffset, cleanedOffset);
-        permit.answered(log.logEndOffset() == log.logStartOffset(), config, sentMs, nowMs);
-        boolean isCleanCopy = log.logEndOffset() < removedOffset && removedOffset <= cleanedOffset;
-        if (isCleanCopy && !permit.isValid(config, nowMs) && continuesTransactions(log, records)) {
-            permit.grant(sentMs);
-        }
-    }
-
-    private static boolean continuesTransactions(PartitionLog log, ByteBuffer records) {
-        Set<Long> open = new HashSet<>();
-        log.producers().inTransaction().forEach(producer -> open.add(producer.producerId()));
-        BatchCursor batches = new BatchCursor(records.duplicate());
-        try {
-            while (!open.isEmpty() && batches.advance()) {
-                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
-                if (GapPermit.continuesTransaction(batch)) {
-                    open.remove(batch.producerId());
-                }
-            }
-        } catch (MalformedMessage damaged) {
-            return false;
-        }
-        return open.isEmpty();
+        GapPermit.Copy copy = new GapPermit.Copy(
+                log.logEndOffset() == log.logStartOffset(),
+                log.logEndOffset(),
+                log.compactor().marks().get().cleanedOffset(),
+                log.producers().inTransaction().stream()
+                        .map(ProducerView::producerId)
+                        .toList());
+        one.permit()
+                .answered(
+                        copy,
+                        theirs.map(CompactionMarks::removedOffset).orElse(0L),
+                        () -> RangeReads.soundIn(records.duplicate(), log.logEndOffset(), Long.MAX_VALUE),
+                        one.partition().settings().log().compaction(),
+                        sentMs,
+                        nowMs);
     }
 
     private boolean pass(CopiedPartition one, Optional<CompactionMarks> theirs, long highWatermark, ShardTurn turn) {

@@ -2,6 +2,9 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.storage.compaction.CompactionConfig;
 import io.ottla.wire.batch.RecordBatch;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a follower may copy past offsets that its leader's compaction has emptied. Such a gap may have held
@@ -27,25 +30,30 @@ public final class GapPermit {
     private long removedOffset;
 
     /**
-     * Ends the permit if the leader has removed more than the follower can do without. A compaction that began before
-     * the follower's first fetch keeps nothing for it.
+     * The log that copies.
+     *
+     * @param inTransaction the producers whose transactions are open at its end
      */
-    public void noteRemoved(long leaderRemovedOffset, long ownCleanedOffset) {
-        if (leaderRemovedOffset > Math.max(removedOffset, ownCleanedOffset)) {
-            renewedMs = NEVER;
-        }
+    public record Copy(boolean isEmpty, long endOffset, long cleanedOffset, List<Long> inTransaction) {}
+
+    /**
+     * Notes the answer to a fetch that was sent at {@code sentMs}.
+     *
+     * @param leaderRemovedOffset 0 if the leader tells no marks
+     */
+    public void answered(
+            Copy copy,
+            long leaderRemovedOffset,
+            Supplier<List<RecordBatch>> batches,
+            CompactionConfig config,
+            long sentMs,
+            long nowMs) {
+        // A compaction that began before the follower's first fetch keeps nothing for it.
+        boolean lasts = isValid(config, nowMs) && leaderRemovedOffset <= Math.max(removedOffset, copy.cleanedOffset());
+        boolean isCleanCopy = copy.endOffset() < leaderRemovedOffset && leaderRemovedOffset <= copy.cleanedOffset();
+        boolean isGranted = lasts || copy.isEmpty() || (isCleanCopy && continues(copy.inTransaction(), batches.get()));
+        renewedMs = isGranted ? sentMs : NEVER;
         removedOffset = leaderRemovedOffset;
-    }
-
-    /** Notes the answer to a fetch that the follower sent at {@code sentMs}, while it was out of sync. */
-    public void answered(boolean isLogEmpty, CompactionConfig config, long sentMs, long nowMs) {
-        if (isLogEmpty || isValid(config, nowMs)) {
-            grant(sentMs);
-        }
-    }
-
-    public void grant(long sentMs) {
-        renewedMs = sentMs;
     }
 
     public boolean isValid(CompactionConfig config, long nowMs) {
@@ -53,10 +61,14 @@ public final class GapPermit {
     }
 
     /**
-     * True if a marker will follow for the open transaction of this batch's producer. If it is that of a later transaction,
-     * the open one's records were all replaced, and their outcome does not matter.
+     * True if a marker will follow for each open transaction. If it is that of a later transaction, the open one's records
+     * were all replaced, and their outcome does not matter.
      */
-    public static boolean continuesTransaction(RecordBatch batch) {
-        return batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl());
+    private static boolean continues(List<Long> inTransaction, List<RecordBatch> batches) {
+        return batches.stream()
+                .filter(batch -> batch.isTransactional() && (batch.recordCount() > 0 || !batch.isControl()))
+                .map(RecordBatch::producerId)
+                .collect(Collectors.toSet())
+                .containsAll(inTransaction);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.append.StageResult;
@@ -64,7 +65,7 @@ final class LogCopier {
                     if (batch.nextOffset() - end > batch.recordCount() && !mayPassGap.getAsBoolean()) {
                         return Staged.until(end, Fault.Plain.AT_GAP);
                     }
-                    if (!FollowerRoom.admits(partition, batch, nowMs)) {
+                    if (!partition.admits(batch.sizeInBytes(), mayUseReserve(partition, batch), nowMs)) {
                         return Staged.until(end, Fault.Plain.NO_ROOM);
                     }
                     if (batch.baseOffset() < end && log.logStartOffset() == end) {
@@ -86,6 +87,11 @@ final class LogCopier {
             return Staged.until(end, new Fault.BadBatch(malformed.getMessage()));
         }
         return new Staged(end, Optional.empty(), budget.isSpent() ? batches.remaining() : 0);
+    }
+
+    /** A leader lets the records of coordinators use the reserve. They would never be committed if its followers did not. */
+    private static boolean mayUseReserve(Partition partition, RecordBatch batch) {
+        return batch.isControl() || InternalTopics.contains(partition.name().topic());
     }
 
     private static Optional<String> flawOf(RecordBatch batch, int leaderEpoch) {

@@ -148,7 +148,7 @@ final class LogRepair {
                 || !partition.settings().isTiered()
                 || partition.log().isBusy()) {
             then.ended(Optional.of(Fault.Plain.SEARCH_OUTDATED));
-        } else if (!FollowerRoom.admits(partition, past, turn.nowMs())) {
+        } else if (!partition.admits(past.sizeBytes(), false, turn.nowMs())) {
             then.ended(Optional.of(Fault.Plain.NO_ROOM));
         } else {
             LOG.info(

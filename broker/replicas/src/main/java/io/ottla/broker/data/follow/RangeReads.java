@@ -170,7 +170,7 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         return batches.isEmpty() ? Unsent.UNAVAILABLE : new Sent(batches, data.highWatermark(), marksIn(data));
     }
 
-    private static List<RecordBatch> soundIn(ByteBuffer records, long offset, long highWatermark) {
+    static List<RecordBatch> soundIn(ByteBuffer records, long offset, long highWatermark) {
         List<RecordBatch> batches = new ArrayList<>();
         try {
             for (BatchCursor cursor = new BatchCursor(records); cursor.advance(); ) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Fetches all records for a rebuild, from one replica. That is the leader, unless this replica has become it. The rebuilt
@@ -53,9 +52,12 @@ final class RebuildSource {
         this.follower = follower;
         this.turn = turn;
         this.isStale = isStale;
-        this.cleanedOffset =
-                partition.log().health().rebuild().map(Rebuild::cleanedOffset).orElse(0L);
+        this.cleanedOffset = progress().cleanedOffset();
         this.heardMs = turn.steadyMs();
+    }
+
+    private Rebuild progress() {
+        return partition.log().health().rebuild().orElse(new Rebuild(0, 0));
     }
 
     boolean isStale() {
@@ -163,33 +165,13 @@ final class RebuildSource {
         boolean isFirst = offset <= partition.log().logStartOffset();
         boolean hasMarks = !sent.marks().equals(RangeReads.UNKNOWN);
         // A replica in sync keeps its own records after the fetched part, with their tombstones.
-        long limitOffset = isStale()
-                ? Long.MAX_VALUE
-                : partition
-                        .log()
-                        .health()
-                        .rebuild()
-                        .map(Rebuild::fetchedEndOffset)
-                        .orElse(0L);
+        long limitOffset = isStale() ? Long.MAX_VALUE : progress().fetchedEndOffset();
         long removedOffset = hasMarks ? Math.min(sent.marks().removedOffset(), limitOffset) : 0;
-        permit.noteRemoved(removedOffset, cleanedOffset);
-        permit.answered(isFirst, config, sentMs, turn.nowMs());
-        if (hasMarks
-                && (removedOffset <= offset
-                        || (removedOffset <= cleanedOffset && continuesTransactions(repair, sent)))) {
-            permit.grant(sentMs);
-        }
+        GapPermit.Copy copy = new GapPermit.Copy(isFirst, offset, cleanedOffset, repair.inTransaction());
+        permit.answered(copy, removedOffset, sent::batches, config, sentMs, turn.nowMs());
         cleanedOffset = Math.min(
                 isFirst ? Long.MAX_VALUE : cleanedOffset, Math.max(sent.marks().cleanedOffset(), offset));
-        return permit.isValid(config, turn.nowMs());
-    }
-
-    private static boolean continuesTransactions(SegmentRepair repair, RangeReads.Sent sent) {
-        return sent.batches().stream()
-                .filter(GapPermit::continuesTransaction)
-                .map(RecordBatch::producerId)
-                .collect(Collectors.toSet())
-                .containsAll(repair.inTransaction());
+        return (hasMarks && removedOffset <= offset) || permit.isValid(config, turn.nowMs());
     }
 
     private static Delivery from(long offset, RangeReads.Sent sent) {

@@ -81,7 +81,7 @@ final class RepairAttempt {
         switch (next) {
             case COPY -> run(repair::copy);
             case FILL -> fetch();
-            case TERMS_BROKEN, OTHER_HISTORY -> askAnother();
+            case MISFIT -> askAnother();
             case SWAP -> catchUp();
             case TOO_LARGE ->
                 change(() -> log.health()
