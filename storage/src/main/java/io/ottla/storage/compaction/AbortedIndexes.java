@@ -20,7 +20,7 @@ final class AbortedIndexes {
     private final Disk disk;
     private final Path folder;
     private final Queue<SegmentFacts> unread;
-    private final CleanedTransactions transactions = new CleanedTransactions();
+    private final CleanedTransactions transactions;
     /** All aborted transactions that begin below this offset are known. */
     private long knownOffset;
 
@@ -32,7 +32,9 @@ final class AbortedIndexes {
         this.disk = disk;
         this.folder = plan.folder();
         this.unread = new ArrayDeque<>(plan.withAborts());
-        unread.removeIf(segment -> segment.baseOffset() < fromOffset);
+        unread.removeIf(segment -> segment.baseOffset() < fromOffset || plan.isDamaged(segment));
+        this.transactions = new CleanedTransactions(
+                plan.damaged().isEmpty() ? 0 : plan.damaged().lastEntry().getValue());
     }
 
     CleanedTransactions transactions() {

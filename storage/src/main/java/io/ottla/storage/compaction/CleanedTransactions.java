@@ -27,6 +27,13 @@ final class CleanedTransactions {
     /** Producers with records in a committed transaction. The transaction's marker is still to come. */
     private final Set<Long> committed = new HashSet<>();
 
+    /** The end of the last damaged segment; 0 in a sound log. */
+    private final long damagedEndOffset;
+
+    CleanedTransactions(long damagedEndOffset) {
+        this.damagedEndOffset = damagedEndOffset;
+    }
+
     private static final class Aborted {
         final AbortedTransaction transaction;
         boolean hasRecords;
@@ -57,6 +64,11 @@ final class CleanedTransactions {
         upcoming.add(transaction);
     }
 
+    /** True if damage may hide the outcome of this batch's transaction. */
+    boolean isInDoubt(RecordBatch batch) {
+        return batch.isTransactional() && batch.baseOffset() < damagedEndOffset;
+    }
+
     /** Notes the next batch of records. Returns true if the batch belongs to an aborted transaction. */
     boolean noteRecords(RecordBatch batch) {
         beginUpTo(batch.lastOffset());
@@ -64,7 +76,7 @@ final class CleanedTransactions {
             return false;
         }
         Aborted known = aborted.get(batch.producerId());
-        if (known == null || known.endsBefore(batch.baseOffset())) {
+        if (known == null || known.endsBefore(batch.baseOffset()) || isInDoubt(batch)) {
             committed.add(batch.producerId());
             return false;
         }
@@ -85,7 +97,7 @@ final class CleanedTransactions {
         return switch (type.get()) {
             case ABORT -> {
                 Aborted ended = aborted.remove(batch.producerId());
-                yield ended != null && ended.hasRecords
+                yield ended != null && (ended.hasRecords || damagedEndOffset > 0)
                         ? new Marker(false, Optional.of(ended.transaction))
                         : Marker.MAY_GO;
             }

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -30,6 +31,9 @@ import java.util.random.RandomGenerator;
 /**
  * One compaction of one log. First, it collects the newest offset of each key. Then, {@link #next} writes {@code
  * .cleaned} files with the records that are kept. The caller replaces the old segments by these files.
+ *
+ * <p>A damaged log is compacted only to get room for its repair. Its damaged segments stay, and so do all tombstones and
+ * markers. A transaction before the damage may have lost its marker, so its records replace none, and none counts as aborted.
  *
  * <p>One thread at a time runs a compaction. Any thread may {@link #cancel} it.
  */
@@ -51,7 +55,7 @@ public final class Compaction {
     private long readBytes;
     private long mappedOffset;
 
-    /** Null unless a group stays as it was, because its new segment had no room. */
+    /** Null unless a group stays as it was, because its new segment had no room, or it is damaged. */
     private DiskFullException passedOver;
 
     private volatile boolean cancelled;
@@ -65,6 +69,7 @@ public final class Compaction {
      * @param nowMs the time from which new delete horizons count
      * @param expiryMs tombstones and markers go if their horizon is no later than this
      * @param roomBytes tells how much more the new files may take
+     * @param damaged the base offset and the end of each damaged segment
      */
     public record Plan(
             Path folder,
@@ -78,7 +83,12 @@ public final class Compaction {
             long nowMs,
             long expiryMs,
             TombstoneHold hold,
-            LongSupplier roomBytes) {}
+            LongSupplier roomBytes,
+            NavigableMap<Long, Long> damaged) {
+        boolean isDamaged(SegmentFacts segment) {
+            return damaged.containsKey(segment.baseOffset());
+        }
+    }
 
     /** The settings of the log that compaction depends on. */
     public record Rules(long deleteRetentionMs, int segmentBytes, int segmentIndexBytes, int indexIntervalBytes) {}
@@ -216,11 +226,24 @@ public final class Compaction {
         List<SegmentFacts> mapped = plan.segments().stream()
                 .filter(segment -> segment.baseOffset() < mappedOffset)
                 .toList();
-        groups = new ArrayDeque<>(SegmentGroups.of(
-                mapped,
-                Math.min(plan.rules().segmentBytes(), plan.roomBytes().getAsLong()),
-                plan.rules().segmentIndexBytes(),
-                range.firstUncleanableOffset()));
+        if (plan.damaged().isEmpty()) {
+            groups = new ArrayDeque<>(SegmentGroups.of(
+                    mapped,
+                    Math.min(plan.rules().segmentBytes(), plan.roomBytes().getAsLong()),
+                    plan.rules().segmentIndexBytes(),
+                    range.firstUncleanableOffset()));
+        } else {
+            groups = new ArrayDeque<>(mapped.stream()
+                    .filter(segment -> !plan.isDamaged(segment))
+                    .map(List::of)
+                    .toList());
+            passOver();
+        }
+    }
+
+    private void passOver() {
+        passedOver = new DiskFullException(plan.folder(), null);
+        filter.keepTombstonesAndMarkers();
     }
 
     // Collecting keys.
@@ -235,7 +258,7 @@ public final class Compaction {
         for (SegmentFacts segment : dirty) {
             bytes += segment.sizeBytes();
             indexes.readUpTo(endOf(segment));
-            if (!mapKeys(segment, keys, indexes.transactions())) {
+            if (!plan.isDamaged(segment) && !mapKeys(segment, keys, indexes.transactions())) {
                 break;
             }
             mappedOffset = endOf(segment);
@@ -253,8 +276,9 @@ public final class Compaction {
                     continue;
                 }
                 RecordBatch batch = source.batch().get();
-                boolean counts =
-                        batch.isControl() ? endTransaction(batch, transactions) : !transactions.noteRecords(batch);
+                boolean counts = batch.isControl()
+                        ? endTransaction(batch, transactions)
+                        : !transactions.noteRecords(batch) && !transactions.isInDoubt(batch);
                 if (counts && batch.lastOffset() >= plan.range().firstDirtyOffset() && !mapKeys(batch, keys)) {
                     return false;
                 }
@@ -315,8 +339,7 @@ public final class Compaction {
                 clean(segment, target);
             }
             if (!target.fits()) {
-                passedOver = new DiskFullException(plan.folder(), null);
-                filter.keepTombstonesAndMarkers();
+                passOver();
                 return Optional.empty();
             }
             SegmentFacts cleaned = target.finish();

@@ -6,6 +6,7 @@ import io.ottla.storage.compaction.LastRecords;
 import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Loggers;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogGuard;
@@ -15,8 +16,10 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -51,6 +54,7 @@ public final class LogCompactor {
     private boolean paused;
     private long pausedMs;
     private long begunMs;
+    private List<OffsetRange> plannedDamage = List.of();
 
     public LogCompactor(
             LogState log, LogFlusher flusher, LogReader reader, LogGuard guard, OptionalLong cleanedOffset) {
@@ -118,14 +122,14 @@ public final class LogCompactor {
 
     private boolean canBegin(long nowMs) {
         return log.config().cleanup().compacts()
-                && !uncleanable
+                && (!uncleanable || needsRoomForRepair(nowMs))
                 && running == null
                 && obstacle(nowMs).isEmpty();
     }
 
     /** The thing for which compaction has to wait, in words for operators. */
     public Optional<String> obstacle(long nowMs) {
-        if (awaitsRepair()) {
+        if (awaitsRepair() && !needsRoomForRepair(nowMs)) {
             return Optional.of("the repair of its log");
         }
         if (isPaused(nowMs)) {
@@ -165,9 +169,28 @@ public final class LogCompactor {
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
     private boolean awaitsRepair() {
+        return isRewritten() || !damagedSegments().isEmpty();
+    }
+
+    private boolean isRewritten() {
         return log.health.isRepairRunning()
-                || (log.health.isRepairable()
-                        && (log.health.isDamaged() || log.health.rebuild().isPresent()));
+                || (log.health.isRepairable() && log.health.rebuild().isPresent());
+    }
+
+    private boolean needsRoomForRepair(long nowMs) {
+        return !isRewritten() && !damagedSegments().isEmpty() && log.space.isShort(nowMs);
+    }
+
+    /** The base offset and the end of each segment that awaits its repair. */
+    private NavigableMap<Long, Long> damagedSegments() {
+        NavigableMap<Long, Long> damaged = new TreeMap<>();
+        for (OffsetRange range : log.health.isRepairable() ? log.health.damage() : List.<OffsetRange>of()) {
+            int last = log.segments.floor(range.toOffset() - 1);
+            for (int i = Math.max(0, log.segments.floor(range.fromOffset())); i <= Math.max(0, last); i++) {
+                damaged.put(log.segments.get(i).baseOffset(), log.endOfSegment(i));
+            }
+        }
+        return damaged;
     }
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
@@ -228,8 +251,10 @@ public final class LogCompactor {
                 nowMs,
                 expiryMs,
                 hold,
-                roomBytes);
+                roomBytes,
+                damagedSegments());
         begunMs = nowMs;
+        plannedDamage = log.health.damage();
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
         running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
         return running;
@@ -258,6 +283,9 @@ public final class LogCompactor {
                         log.partition);
             case CompactionTask.Step.Full full -> pause(full.full(), nowMs);
             case CompactionTask.Step.Damaged damaged -> {
+                // On a full disk, the next attempt passes over the known damage.
+                paused = uncleanable;
+                pausedMs = nowMs;
                 uncleanable = true;
                 LOG.error(
                         "{} is damaged and will not be compacted until it is repaired, or until a restart: {}",
@@ -342,7 +370,10 @@ public final class LogCompactor {
     }
 
     private boolean isStillWanted(CompactionTask task, Compaction.CleanedGroup group) {
-        if (task.isCancelled() || running != task || awaitsRepair()) {
+        if (task.isCancelled()
+                || running != task
+                || isRewritten()
+                || (awaitsRepair() && !plannedDamage.equals(log.health.damage()))) {
             return false;
         }
         for (SegmentFacts replaced : group.replaced()) {

@@ -52,6 +52,22 @@ class FullDisksTest {
                 .forEach(node -> assertThat(partition.keys(node)).hasSize(5));
     }
 
+    /** The reserve is smaller than a segment, and the repair needs a whole one. */
+    @Test
+    void compactionFreesThemForTheRepairOfItsLog() {
+        fill("280000", 0);
+        partition.flip(3, 0);
+        partition.awaitDamage(3);
+        cluster.run(5_000);
+        assertThat(partition.log(3).health().isDamaged()).isTrue();
+
+        partition.configure("cleanup.policy", "compact");
+
+        partition.awaitSound();
+        awaitWrites(15);
+        assertThat(partition.keys(3)).hasSize(5);
+    }
+
     /** The leader's only segment ends with records that no follower has room for. */
     @Test
     void retentionFreesThem() {
