@@ -36,9 +36,9 @@ class DamagedLogCompactionTest {
     }
 
     private void add(ByteBuffer batch) {
-stage(batch);
-bed.log.roll(bed.nowMs);
-}
+        stage(batch);
+        bed.log.roll(bed.nowMs);
+    }
 
     private void stage(ByteBuffer batch) {
         RecordBatch.at(batch, 0).stampBaseOffset(bed.log.stagedEndOffset());

@@ -36,8 +36,6 @@ final class RepairedProducers {
     private final boolean hasRemotePart;
     private final long logStartOffset;
 
-    private long recordCount;
-
     /** Called on the log's thread. */
     RepairedProducers(LogState log, long cleanedOffset, long nowMs) {
         this.replayed = new ProducerStateTable(log.partition, log.producers.settings());
@@ -91,7 +89,6 @@ final class RepairedProducers {
         replayed.advanceTo(batch.nextOffset());
         replayed.highWatermarkAdvanced(batch.nextOffset());
         replayed.thinOut(nowMs);
-        recordCount += batch.recordCount();
     }
 
     void advanceTo(long offset) {
@@ -121,7 +118,8 @@ final class RepairedProducers {
                 .filter(entry ->
                         entry.lastOffset() >= plan.range().fromOffset() && nowMs - entry.timestampMs() < expirationMs)
                 .allMatch(entry -> includes(known.get(entry.producerId()), entry));
-        return knowsBatches && (endOffset < snapshotOffset || fit(openIn(stored.get()), openIn(actual), plan));
+        return knowsBatches
+                && (endOffset < snapshotOffset || openIn(stored.get()).equals(openIn(actual)));
     }
 
     private static boolean includes(Entry known, Entry actual) {
@@ -133,13 +131,5 @@ final class RepairedProducers {
         return snapshot.entries().stream()
                 .filter(entry -> entry.transactionFirstOffset() >= 0)
                 .collect(Collectors.toMap(Entry::producerId, Entry::transactionFirstOffset));
-    }
-
-    /** The source's compaction may have removed the first records of a transaction. */
-    private boolean fit(Map<Long, Long> known, Map<Long, Long> actual, RepairPlan plan) {
-        boolean hasGaps = recordCount < plan.range().toOffset() - plan.segment().baseOffset();
-        return (hasGaps && !mayHaveMissedBatches)
-                ? actual.keySet().stream().allMatch(id -> known.getOrDefault(id, Long.MAX_VALUE) <= actual.get(id))
-                : known.equals(actual);
     }
 }

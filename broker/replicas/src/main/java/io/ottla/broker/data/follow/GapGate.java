@@ -11,19 +11,18 @@ import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Gives each {@link GapPermit} of a shard its facts, and reports the logs that are stale. Owned by the shard. */
 final class GapGate {
-    private final Supplier<Optional<StuckFollowers>> repairs;
+    /** Empty until the repairs have started. A stale log waits for that. */
+    private Optional<StuckFollowers> repairs = Optional.empty();
 
-    /** @param repairs empty until the repairs have started. A stale log waits for that */
-    GapGate(Supplier<Optional<StuckFollowers>> repairs) {
-        this.repairs = repairs;
+    void reportTo(StuckFollowers listener) {
+        repairs = Optional.of(listener);
     }
 
     Optional<StuckFollowers> repairs() {
-        return repairs.get();
+        return repairs;
     }
 
     /**
@@ -90,8 +89,8 @@ final class GapGate {
         Partition partition = one.partition();
         boolean isValid = one.permit().isValid(partition.settings().log().compaction(), turn.nowMs());
         // The batches before the gap are written first. They may end a transaction.
-        if (!isValid && !partition.log().hasStaged() && repairs().isPresent()) {
-            repairs().get().stale(partition, turn);
+        if (!isValid && !partition.log().hasStaged() && repairs.isPresent()) {
+            repairs.get().stale(partition, turn);
             one.awaitRebuild();
         }
         return isValid;

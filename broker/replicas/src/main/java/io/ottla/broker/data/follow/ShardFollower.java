@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.partition.PartitionLog;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -27,8 +28,7 @@ public final class ShardFollower implements PartitionWatcher {
     private final CopyThrottle throttle;
     private final Optional<RemoteRecords> remote;
 
-    private Optional<StuckFollowers> repairs = Optional.empty();
-    private final GapGate gaps = new GapGate(() -> repairs);
+    private final GapGate gaps = new GapGate();
     private final Map<Integer, LeaderCopy> copies = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
     private final Set<TopicPartition> held = new HashSet<>();
@@ -78,36 +78,24 @@ public final class ShardFollower implements PartitionWatcher {
             followed.put(partition.name(), now);
             copies.computeIfAbsent(now.leader(), this::newCopy).add(partition, permit, turn);
         }
-        if (partition.leadership().leads()
-                && partition.log().cuts().gaps().unfinishedSource().isPresent()) {
-            // A failure would take the log offline, while the other watchers have yet to hear of it.
-            turn.atEndOfBurst(later -> acceptGaps(partition, later));
-        }
+        PartitionLog log = partition.log();
         long epochStartOffset = partition.epochStartOffset();
         if (partition.leadership().leads()
-                && partition
-                        .log()
-                        .compactor()
-                        .marks()
-                        .reachBeyond(partition.log().logEndOffset())) {
-            turn.atEndOfBurst(later -> endMarksAt(epochStartOffset, partition, later));
+                && (log.cuts().gaps().unfinishedSource().isPresent()
+                        || log.compactor().marks().reachBeyond(log.logEndOffset()))) {
+            // A failure would take the log offline, while the other watchers have yet to hear of it.
+            turn.atEndOfBurst(later -> {
+                if (table.online(partition.name()) == partition) {
+                    table.failures().guarded(partition, later, () -> endCopyAt(epochStartOffset, partition));
+                }
+            });
         }
     }
 
-    private void endMarksAt(long offset, Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition) {
-            table.failures()
-                    .guarded(
-                            partition,
-                            turn,
-                            () -> partition.log().compactor().marks().endAt(offset));
-        }
-    }
-
-    /** Ends an unfinished copy that was elected. Its log is now the partition's, and must not be cut for its gaps. */
-    private void acceptGaps(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) != partition
-                || partition.log().cuts().gaps().unfinishedSource().isEmpty()) {
+    /** Ends an unfinished copy that was elected. Its log is now the partition's, and is not rebuilt for its gaps. */
+    private static void endCopyAt(long offset, Partition partition) {
+        partition.log().compactor().marks().endAt(offset);
+        if (partition.log().cuts().gaps().unfinishedSource().isEmpty()) {
             return;
         }
         LOG.warn(
@@ -116,10 +104,8 @@ public final class ShardFollower implements PartitionWatcher {
                         + " Save their folders of this partition now, since a repair or a move deletes those values",
                 partition,
                 partition.log().logEndOffset());
-        table.failures().guarded(partition, turn, () -> {
-            partition.log().rebuilds().stopFetching();
-            partition.log().cuts().giveUpCopy();
-        });
+        partition.log().rebuilds().stopFetching();
+        partition.log().cuts().giveUpCopy();
     }
 
     private LeaderCopy newCopy(int leader) {
@@ -180,7 +166,7 @@ public final class ShardFollower implements PartitionWatcher {
     }
 
     public void reportTo(StuckFollowers listener) {
-        repairs = Optional.of(listener);
+        gaps.reportTo(listener);
     }
 
     /** Copies a partition again after {@link #hold}. */
