@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The kinds of background work, in the order in which they get room. */
 public enum JobKind {
-    /** Replaces a damaged range. It comes first, since a damaged log is not compacted. */
+    /** Replaces a damaged range. It comes first, since a damaged log is compacted only on a full disk. */
     REPAIR(4),
     /** Its memory follows the {@code log.cleaner} settings, which also limit how many run. */
     COMPACTION(Integer.MAX_VALUE),

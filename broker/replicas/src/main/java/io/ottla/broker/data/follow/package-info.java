@@ -26,6 +26,7 @@
  *
  * <p>A compacted log stops at a gap that may have held a tombstone or a marker ({@code GapPermit}). It is then stale, and
  * {@code data.repair} rebuilds it. A log that has passed a gap depends on the records that replaced those in it. Until
- * it has them, it asks each new leader for them before its first fetch ({@code LogRepair.checkGaps}).
+ * it has them, it asks each new leader for them before its first fetch ({@code LogRepair.checkGaps}), and is rebuilt
+ * if they are lost.
  */
 package io.ottla.broker.data.follow;

@@ -6,10 +6,12 @@
  * A repair writes one segment beside the log, and then swaps it in. The segment gets its own sound batches, and those of
  * another replica in the place of the rest. The replica goes on leading or following, and needs room for one segment. If
  * one segment is not enough, a <em>rebuild</em> chains such repairs up to the log's end, and stores its progress in a
- * file's name. It has three causes:
+ * file's name. It has four causes:
  *
  * <ul>
  *   <li>The log is stale. All its records are taken from the leader.
+ *   <li>An unfinished copy has skipped values for later ones, which an unclean election has lost. The follower catches up,
+ *       and then takes the copied part from the leader again.
  *   <li>No replica's records fit the damaged range, since the logs were compacted at other times. The leader's records
  *       are taken from the start of a compacted log up to the damage, or up to the last tombstone that this log has removed.
  *   <li>The producers' state was read from the damaged batches. The later segments are copied locally to read it again.
@@ -47,7 +49,8 @@
  *   <dt>the partition has no other replica
  *   <dd>Nothing is repaired. Readers of the damage get {@code CORRUPT_MESSAGE}, and can seek past it.
  *   <dt>the disk has no room for the repair
- *   <dd>The repair waits for room for one segment, for which it may use the disk's reserve. It deletes nothing to get it.
+ *   <dd>The repair waits for room for one segment, for which it may use the disk's reserve. It deletes nothing to get it,
+ *       but a full disk gets the log's other segments compacted.
  *       The replica keeps its damage and stays in sync; a leader hands over. If the disk also refuses new records, the
  *       replica stays aside for as long as writes go on without it, and tries again after 20 s to 10 minutes.
  *   <dt>each write takes seconds
