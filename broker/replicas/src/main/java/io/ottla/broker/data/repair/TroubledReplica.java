@@ -266,8 +266,7 @@ final class TroubledReplica {
             table.coldReads().markEndOf(hole, partition, turn);
         }
         machine.gaveUp(hole);
-        if (isOnline()
-                && log.rebuilds().unfitRange().filter(hole::overlaps).isPresent()) {
+        if (isOnline() && log.rebuilds().unfitRange().filter(hole::overlaps).isPresent()) {
             table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
         }
     }
