@@ -33,7 +33,8 @@
  * <dl>
  *   <dt>a bit flips in a follower's old segment
  *   <dd>A read or the weekly scrub notes the damaged offsets. The follower fetches only those, from the leader or else any
- *       running replica, and swaps the segment. It stays in sync, and its log is not compacted or moved until then.
+ *       running replica, and swaps the segment. It stays in sync. Until the swap, its log is not moved, and is compacted
+ *       only on a full disk.
  *   <dt>the same happens on the leader
  *   <dd>The leader repairs from its followers in the same way. Readers of the damaged offsets get a storage error and
  *       retry; writes and other reads go on. If the repair waits, or takes over 5 s (60 s if writes need this replica), the
@@ -50,9 +51,11 @@
  *   <dd>Nothing is repaired. Readers of the damage get {@code CORRUPT_MESSAGE}, and can seek past it.
  *   <dt>the disk has no room for the repair
  *   <dd>The repair waits for room for one segment, for which it may use the disk's reserve. It deletes nothing to get it,
- *       but a full disk gets the log's other segments compacted.
- *       The replica keeps its damage and stays in sync; a leader hands over. If the disk also refuses new records, the
- *       replica stays aside for as long as writes go on without it, and tries again after 20 s to 10 minutes.
+ *       but on a full disk, compaction works on the log's other segments. The replica keeps its damage and stays in sync;
+ *       a leader hands over.
+ *   <dt>the disk refuses new records
+ *   <dd>The replica steps aside if writes go on without it, and returns at once when they need it. It also returns
+ *       once it has room, and for another try after 20 s to 10 minutes.
  *   <dt>each write takes seconds
  *   <dd>The replica stays aside as for a full disk: after 6 s if followers have proved much faster, or else after 20 s if
  *       none has proved as slow and two others are in sync. A replica that {@code min.insync.replicas} needs does not leave.
