@@ -7,15 +7,18 @@ import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -45,6 +48,9 @@ class PowerCutWithoutANodeTest {
 
     private static final int PAIR_RECORDS = 50;
 
+    /** In hexadecimal, the tag and the size of the field with a note about a replica's end, and the id 3. */
+    private static final Pattern NOTE = Pattern.compile("9875" + "10" + "00000003");
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
@@ -59,8 +65,11 @@ class PowerCutWithoutANodeTest {
             nodes.numbers().write(100);
             writePair(nodes);
             nodes.patience().await("a commit", () -> commit(nodes, 2));
-            // The leaders note the end of node 3's logs within a second of its departure.
-            Thread.sleep(5_000);
+            int partitions = allPartitions(nodes).size();
+            nodes.patience()
+                    .await(
+                            "the notes about node 3",
+                            () -> notesOn(nodes, 1) >= partitions && notesOn(nodes, 2) >= partitions);
             for (int id : List.of(1, 2)) {
                 run("sync", "-f", nodes.disk(id).folder().toString());
             }
@@ -133,8 +142,26 @@ class PowerCutWithoutANodeTest {
         nodes.start(ids);
     }
 
+    /** Counts the notes in a node's metadata log, since no response shows them. */
+    private static long notesOn(ThreeNodes nodes, int id) {
+        Path log = nodes.node(id).dataFolder().resolve("__cluster_metadata-0/00000000000000000000.log");
+        try {
+            return NOTE.matcher(HexFormat.of().formatHex(Files.readAllBytes(log)))
+                    .results()
+                    .count();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
     /** True if the leader of each partition answers, also of those of the internal topics. */
     private static boolean areServed(ThreeNodes nodes) throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetSpec> all = allPartitions(nodes);
+        return nodes.admin().listOffsets(all).all().get().size() == all.size();
+    }
+
+    private static Map<TopicPartition, OffsetSpec> allPartitions(ThreeNodes nodes)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> all = new HashMap<>();
         nodes.admin()
                 .describeTopics(List.of(Numbers.TOPIC, PAIR.topic(), "__consumer_offsets"))
@@ -142,7 +169,7 @@ class PowerCutWithoutANodeTest {
                 .get()
                 .forEach((name, topic) -> topic.partitions()
                         .forEach(info -> all.put(new TopicPartition(name, info.partition()), OffsetSpec.latest())));
-        return nodes.admin().listOffsets(all).all().get().size() == all.size();
+        return all;
     }
 
     private static boolean commit(ThreeNodes nodes, long offset) throws ExecutionException, InterruptedException {

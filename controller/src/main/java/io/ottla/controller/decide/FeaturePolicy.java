@@ -56,7 +56,7 @@ public record FeaturePolicy(SortedMap<String, FeatureRange> supported) {
         features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
         features.put(BrokerRegistration.VERIFIES_FEATURE, new FeatureRange((short) 0, (short) 1));
         features.put(BrokerRegistration.MARKS_FEATURE, new FeatureRange((short) 0, (short) 1));
-        features.put(BrokerRegistration.REFUSES_DEPARTED_FEATURE, new FeatureRange((short) 0, (short) 1));
+        features.put(BrokerRegistration.ABSENT_LOGS_FEATURE, new FeatureRange((short) 0, (short) 1));
         return features;
     }
 

@@ -2,6 +2,7 @@ package io.ottla.controller.decide;
 
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.LeaderChoice;
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
@@ -47,7 +48,11 @@ public record PartitionChange(
      * @param directories returns the data folder of a replica, whose broker id is given
      */
     public record Target(
-            ReplicaList isr, Reassignment replicas, LeaderRecoveryState recovery, IntFunction<Uuid> directories) {
+            ReplicaList isr,
+            Reassignment replicas,
+            LeaderRecoveryState recovery,
+            IntFunction<Uuid> directories,
+            List<AbsentLog> absentLogs) {
 
         /** The present state. */
         public static Target of(PartitionRegistration partition) {
@@ -55,23 +60,28 @@ public record PartitionChange(
                     partition.isr(),
                     Reassignment.of(partition),
                     partition.leaderRecoveryState(),
-                    partition::directoryOf);
+                    partition::directoryOf,
+                    partition.absentLogs());
         }
 
         public Target with(ReplicaList newIsr) {
-            return new Target(newIsr, replicas, recovery, directories);
+            return new Target(newIsr, replicas, recovery, directories, absentLogs);
         }
 
         public Target with(LeaderRecoveryState newRecovery) {
-            return new Target(isr, replicas, newRecovery, directories);
+            return new Target(isr, replicas, newRecovery, directories, absentLogs);
         }
 
         public Target with(Reassignment newReplicas) {
-            return new Target(isr, newReplicas, recovery, directories);
+            return new Target(isr, newReplicas, recovery, directories, absentLogs);
         }
 
         public Target in(IntFunction<Uuid> newDirectories) {
-            return new Target(isr, replicas, recovery, newDirectories);
+            return new Target(isr, replicas, recovery, newDirectories, absentLogs);
+        }
+
+        public Target with(List<AbsentLog> newAbsentLogs) {
+            return new Target(isr, replicas, recovery, directories, newAbsentLogs);
         }
     }
 
@@ -80,7 +90,7 @@ public record PartitionChange(
         PartitionChangeRecord record = target.replicas()
                 .isrWhenFinished(target.isr())
                 .filter(isr -> rules.mayRemove())
-                .map(isr -> new Target(isr, target.replicas().finished(), target.recovery(), target.directories()))
+                .map(isr -> target.with(isr).with(target.replicas().finished()))
                 .map(end -> new PartitionChange(partition, end, doubted, choice, rules).settle())
                 .filter(ending -> !target.replicas().removing().contains(ending.leader()))
                 .orElseGet(this::settle);
@@ -123,7 +133,7 @@ public record PartitionChange(
         if (target.recovery() != partition.leaderRecoveryState()) {
             record.leaderRecoveryState(target.recovery().code());
         }
-        return record;
+        return record.unknownTaggedFields(AbsentLog.fieldsOf(target.absentLogs(), partition.absentLogs()));
     }
 
     /**
@@ -228,6 +238,7 @@ public record PartitionChange(
                 && record.replicas() == null
                 && record.removingReplicas() == null
                 && record.addingReplicas() == null
-                && record.directories() == null;
+                && record.directories() == null
+                && record.unknownTaggedFields().isEmpty();
     }
 }

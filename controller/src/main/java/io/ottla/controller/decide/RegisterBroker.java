@@ -103,8 +103,7 @@ public record RegisterBroker(
                 sameIncarnation != null && sameIncarnation.inControlledShutdown(),
                 false,
                 input.version().hasDirectoryAssignment() ? logDirs : List.of(),
-                Optional.empty(),
-                0);
+                Optional.empty());
     }
 
     private void cleanUpAfter(BrokerRegistration existing, DecisionInput input, PartitionUpdates updates) {

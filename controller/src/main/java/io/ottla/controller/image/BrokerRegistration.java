@@ -1,11 +1,8 @@
 package io.ottla.controller.image;
 
-import io.ottla.wire.api.PrivateTags;
-import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +21,6 @@ import org.pcollections.TreePMap;
  * @param directories the ids of its data folders that are online, sorted
  * @param cordonedDirectories the ids of the data folders that get no new replicas; empty until the broker has reported
  *     them
- * @param departures how often the broker has ceased to be active in this epoch. Each node counts as it replays the log,
- *     and only snapshots store the number
  */
 public record BrokerRegistration(
         int id,
@@ -38,8 +33,7 @@ public record BrokerRegistration(
         boolean inControlledShutdown,
         boolean migratingZkBroker,
         List<Uuid> directories,
-        Optional<List<Uuid>> cordonedDirectories,
-        int departures) {
+        Optional<List<Uuid>> cordonedDirectories) {
 
     /**
      * The feature by which a broker says that it {@link #heals}. It exists only in registrations: it is never finalised,
@@ -59,8 +53,8 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #marksCompactions}, in the same way. */
     public static final String MARKS_FEATURE = "ottla.marks.compactions";
 
-    /** The feature by which a broker says that it {@link #refusesDeparted}, in the same way. */
-    public static final String REFUSES_DEPARTED_FEATURE = "ottla.refuses.departed";
+    /** The feature by which a broker says that it {@link #notesAbsentLogs}, in the same way. */
+    public static final String ABSENT_LOGS_FEATURE = "ottla.absent.logs";
 
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
@@ -70,8 +64,7 @@ public record BrokerRegistration(
         cordonedDirectories = cordonedDirectories.map(List::copyOf);
     }
 
-    /** @param before the broker's registration so far, or null */
-    static BrokerRegistration of(RegisterBrokerRecord record, BrokerRegistration before) {
+    static BrokerRegistration of(RegisterBrokerRecord record) {
         TreePMap<String, ListenerEndpoint> listeners = TreePMap.empty();
         for (RegisterBrokerRecord.BrokerEndpoint endpoint : record.endPoints()) {
             listeners = listeners.plus(
@@ -95,21 +88,10 @@ public record BrokerRegistration(
                 record.inControlledShutdown(),
                 record.isMigratingZkBroker(),
                 record.logDirs(),
-                Optional.ofNullable(record.cordonedLogDirs()),
-                before != null && before.epoch == record.brokerEpoch() ? before.departures : departuresIn(record));
-    }
-
-    private static int departuresIn(RegisterBrokerRecord record) {
-        for (RawTaggedField field : record.unknownTaggedFields()) {
-            if (field.tag() == PrivateTags.DEPARTURES && field.data().length == Integer.BYTES) {
-                return ByteBuffer.wrap(field.data()).getInt();
-            }
-        }
-        return 0;
+                Optional.ofNullable(record.cordonedLogDirs()));
     }
 
     BrokerRegistration merge(BrokerRegistrationChangeRecord change) {
-        boolean leaves = isActive() && (change.fenced() == FENCE || change.inControlledShutdown() == 1);
         return new BrokerRegistration(
                 id,
                 epoch,
@@ -134,8 +116,7 @@ public record BrokerRegistration(
                 },
                 migratingZkBroker,
                 change.logDirs().isEmpty() ? directories : change.logDirs(),
-                change.cordonedLogDirs() == null ? cordonedDirectories : Optional.of(change.cordonedLogDirs()),
-                leaves ? departures + 1 : departures);
+                change.cordonedLogDirs() == null ? cordonedDirectories : Optional.of(change.cordonedLogDirs()));
     }
 
     BrokerRegistration withFenced(boolean newFenced) {
@@ -176,26 +157,12 @@ public record BrokerRegistration(
         if (version.hasCordonedDirectories()) {
             record.cordonedLogDirs(cordonedDirectories.orElse(null));
         }
-        if (departures > 0) {
-            byte[] count = ByteBuffer.allocate(Integer.BYTES).putInt(departures).array();
-            record.unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.DEPARTURES, count)));
-        }
         return record;
     }
 
     /** Tells if the broker may lead partitions and be in sync: it is neither fenced nor shutting down. */
     public boolean isActive() {
         return !fenced && !inControlledShutdown;
-    }
-
-    /** Tells if the broker was active in this epoch, and no longer is. A starting broker has not left. */
-    public boolean hasLeft() {
-        return departures > 0 && !isActive();
-    }
-
-    /** Tells if the broker, as a leader, refuses the fetches of a broker that {@link #hasLeft}. */
-    public boolean refusesDeparted() {
-        return features.containsKey(REFUSES_DEPARTED_FEATURE);
     }
 
     /**
@@ -208,6 +175,11 @@ public record BrokerRegistration(
     /** Tells if the broker verifies and reports its log before a reassignment removes another replica. */
     public boolean verifiesLogs() {
         return heals() && features.containsKey(VERIFIES_FEATURE);
+    }
+
+    /** Tells if the broker, as a leader, proposes and obeys each {@link AbsentLog}. */
+    public boolean notesAbsentLogs() {
+        return features.containsKey(ABSENT_LOGS_FEATURE);
     }
 
     /** Tells if the broker stores up to where it has removed tombstones and markers from each log. */

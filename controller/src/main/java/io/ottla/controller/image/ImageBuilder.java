@@ -111,7 +111,7 @@ public final class ImageBuilder {
             case ClearElrRecord.API_KEY -> apply((ClearElrRecord) record);
             case ConfigRecord.API_KEY -> apply((ConfigRecord) record);
             case FeatureLevelRecord.API_KEY -> apply((FeatureLevelRecord) record);
-            case RegisterBrokerRecord.API_KEY -> apply((RegisterBrokerRecord) record);
+            case RegisterBrokerRecord.API_KEY -> put(BrokerRegistration.of((RegisterBrokerRecord) record));
             case UnregisterBrokerRecord.API_KEY -> apply((UnregisterBrokerRecord) record);
             case BrokerRegistrationChangeRecord.API_KEY -> apply((BrokerRegistrationChangeRecord) record);
             case FenceBrokerRecord.API_KEY -> apply((FenceBrokerRecord) record);
@@ -239,10 +239,6 @@ public final class ImageBuilder {
             image = image.with(image.features().with(record.name(), record.featureLevel()));
         }
         changes.noteFeatures();
-    }
-
-    private void apply(RegisterBrokerRecord record) {
-        put(BrokerRegistration.of(record, image.nodes().broker(record.brokerId())));
     }
 
     private void apply(BrokerRegistrationChangeRecord record) {

@@ -25,12 +25,6 @@ public record NodesImage(
         return broker != null && broker.isActive();
     }
 
-    /** See {@link BrokerRegistration#hasLeft}. */
-    public boolean hasLeft(int id) {
-        BrokerRegistration broker = brokers.get(id);
-        return broker != null && broker.hasLeft();
-    }
-
     /** Tells if any other broker is active. */
     public boolean hasActiveBesides(int brokerId) {
         return allBrokers().stream().anyMatch(other -> other.id() != brokerId && isActive(other.id()));

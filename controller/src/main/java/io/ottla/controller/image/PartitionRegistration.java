@@ -20,6 +20,7 @@ import java.util.List;
  * @param leader the leader's broker id, or {@link #NO_LEADER}
  * @param leaderEpoch rises by one with every change of the leader
  * @param partitionEpoch rises by one with every change of the partition
+ * @param absentLogs the notes about replicas that are away or stalled
  */
 public record PartitionRegistration(
         ReplicaList replicas,
@@ -32,7 +33,8 @@ public record PartitionRegistration(
         int leader,
         LeaderRecoveryState leaderRecoveryState,
         int leaderEpoch,
-        int partitionEpoch) {
+        int partitionEpoch,
+        List<AbsentLog> absentLogs) {
 
     public static final int NO_LEADER = -1;
     /** In a change record: the leader and the leader epoch stay the same. */
@@ -44,6 +46,7 @@ public record PartitionRegistration(
                     directories.size() + " directories for " + replicas.size() + " replicas of a partition");
         }
         directories = List.copyOf(directories);
+        absentLogs = outOfSync(absentLogs, replicas, isr);
         isr = isr.equals(replicas) ? replicas : isr;
     }
 
@@ -60,7 +63,8 @@ public record PartitionRegistration(
                 isr.get(0),
                 LeaderRecoveryState.RECOVERED,
                 0,
-                0);
+                0,
+                List.of());
     }
 
     static PartitionRegistration of(PartitionRecord record) {
@@ -76,7 +80,8 @@ public record PartitionRegistration(
                 record.leader(),
                 LeaderRecoveryState.of(record.leaderRecoveryState()),
                 record.leaderEpoch(),
-                record.partitionEpoch());
+                record.partitionEpoch(),
+                AbsentLog.in(record.unknownTaggedFields(), List.of()));
     }
 
     /**
@@ -98,7 +103,8 @@ public record PartitionRegistration(
                 leader,
                 leaderRecoveryState,
                 leaderEpoch,
-                partitionEpoch);
+                partitionEpoch,
+                absentLogs);
     }
 
     /** A copy with the change applied. */
@@ -119,7 +125,17 @@ public record PartitionRegistration(
                         ? leaderRecoveryState
                         : LeaderRecoveryState.of(change.leaderRecoveryState()),
                 leaderChanges ? leaderEpoch + 1 : leaderEpoch,
-                partitionEpoch + 1);
+                partitionEpoch + 1,
+                AbsentLog.in(change.unknownTaggedFields(), absentLogs));
+    }
+
+    /** A note ends when its replica is in sync or removed, even by a controller that knows no notes. */
+    private static List<AbsentLog> outOfSync(List<AbsentLog> notes, ReplicaList replicas, ReplicaList isr) {
+        return notes.isEmpty()
+                ? List.of()
+                : notes.stream()
+                        .filter(note -> replicas.contains(note.replica()) && !isr.contains(note.replica()))
+                        .toList();
     }
 
     /** Converts this partition to a record in the format of {@code version}. */
@@ -134,7 +150,8 @@ public record PartitionRegistration(
                 .leader(leader)
                 .leaderRecoveryState(leaderRecoveryState.code())
                 .leaderEpoch(leaderEpoch)
-                .partitionEpoch(partitionEpoch);
+                .partitionEpoch(partitionEpoch)
+                .unknownTaggedFields(AbsentLog.fieldsOf(absentLogs, List.of()));
         if (version.hasDirectoryAssignment()) {
             record.directories(directories);
         }

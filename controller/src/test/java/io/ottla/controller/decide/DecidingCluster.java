@@ -40,6 +40,7 @@ public final class DecidingCluster {
     private TokenRules tokens = TokenRules.DISABLED;
     private MetadataBudget budget = new MetadataBudget(1, StateBudget.unlimited());
     private boolean heals;
+    private boolean notesAbsentLogs = true;
     private long nextOffset;
 
     /** A cluster of the newest metadata.version, with eligible leader replicas. */
@@ -73,6 +74,11 @@ public final class DecidingCluster {
     public DecidingCluster within(StateBudget limited) {
         budget = new MetadataBudget(1, limited);
         return this;
+    }
+
+    /** If this is off, the brokers that heal register from now on as release 1.2.0 does. */
+    public void notingAbsentLogs(boolean isOn) {
+        notesAbsentLogs = isOn;
     }
 
     /** Registers and unfences brokers, each with one data folder. */
@@ -116,6 +122,9 @@ public final class DecidingCluster {
         SortedMap<String, FeatureRange> features = new TreeMap<>(FeaturePolicy.CURRENT.supported());
         if (heals) {
             features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        }
+        if (heals && notesAbsentLogs) {
+            features.put(BrokerRegistration.ABSENT_LOGS_FEATURE, new FeatureRange((short) 0, (short) 1));
         }
         return new RegisterBroker(
                 id,

@@ -56,7 +56,8 @@ final class PartitionChangeTest {
                 -1,
                 LeaderRecoveryState.RECOVERED,
                 7,
-                9);
+                9,
+                List.of());
         var change = new PartitionChange(
                 before,
                 PartitionChange.Target.of(before),
@@ -163,7 +164,8 @@ final class PartitionChangeTest {
                     isr.isEmpty() || random.nextInt(4) == 0 ? -1 : isr.get(random.nextInt(isr.size())),
                     random.nextInt(4) == 0 ? LeaderRecoveryState.RECOVERING : LeaderRecoveryState.RECOVERED,
                     7,
-                    9);
+                    9,
+                    List.of());
         }
 
         private static ReplicaList list(List<Integer> ids) {

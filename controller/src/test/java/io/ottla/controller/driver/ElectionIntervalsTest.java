@@ -71,7 +71,8 @@ final class ElectionIntervalsTest {
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
                 List.of(new Member(Harness.NODE, Member.ANY_EPOCH), new Member(OTHER, otherEpoch)),
-                partition.leaderRecoveryState());
+                partition.leaderRecoveryState(),
+                List.of());
     }
 
     private long ledByOther() {

@@ -123,6 +123,7 @@ final class LogElectionsTest {
         RegisterBroker plain = harness.registration(id, new Uuid(9, id));
         SortedMap<String, FeatureRange> features = new TreeMap<>(plain.features());
         features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        features.put(BrokerRegistration.ABSENT_LOGS_FEATURE, new FeatureRange((short) 0, (short) 1));
         harness.call(new RegisterBroker(
                 id,
                 plain.clusterId(),

@@ -25,7 +25,6 @@
  *   ottla-ledger        FolderLedger    start, stop, a log's new mark    yes     the logs are unsure
  *   ottla-cache-id      CacheWitness    after a run's first ledger       no      a kill counts as a power failure
  *   ottla-failed-sync   FailedSyncMark  when the disk fails              no      logs without flushes trust the cache
- *   absent-logs         AbsentLogsFile  after another broker has left    yes     elections wait for that broker
  *   scrub-checkpoint    ScrubPosition   as the scrubber advances         yes     a new round begins
  *   metadata-spare      DiskWithSpare   after syncs of the metadata log  yes     it grows again
  *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start

@@ -1,5 +1,6 @@
 package io.ottla.wire.api;
 
+import io.ottla.wire.message.AlterPartitionRequest;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.AssignReplicasToDirsRequest;
@@ -20,7 +21,8 @@ import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ReadShareGroupStateResponse;
 import io.ottla.wire.message.VoteRequest;
 import io.ottla.wire.message.WriteShareGroupStateRequest;
-import io.ottla.wire.record.metadata.RegisterBrokerRecord;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
+import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.share.ShareSnapshotValue;
 import io.ottla.wire.record.share.ShareUpdateValue;
 import java.lang.annotation.ElementType;
@@ -132,9 +134,9 @@ public final class PrivateTags {
     })
     public static final int SHARE_STATE = 15_000;
 
-    /** Counts in a snapshot how often a broker has ceased to be active. */
-    @CarriedBy(RegisterBrokerRecord.class)
-    public static final int DEPARTURES = 15_000;
+    /** Tells how far the logs of a partition's absent replicas may reach. */
+    @CarriedBy({AlterPartitionRequest.PartitionData.class, PartitionRecord.class, PartitionChangeRecord.class})
+    public static final int ABSENT_LOGS = 15_000;
 
     /** Names a candidate's voters. */
     @CarriedBy(VoteRequest.class)

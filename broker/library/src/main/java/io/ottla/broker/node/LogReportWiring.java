@@ -2,7 +2,6 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.control.report.HostedLogs;
 import io.ottla.broker.control.report.LogReporter;
-import io.ottla.broker.data.logs.AbsentLogs;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.shard.Shard;
@@ -13,13 +12,10 @@ record LogReportWiring(Node node, PartitionService service) implements BrokerPar
     public void follow(ControllerAccess cluster) {
         if (node.settings().controller().quorum().isOpen()) {
             Partitions partitions = service.partitions();
-            AbsentLogs absent = service.readAbsentLogs();
-            node.parts().add("The notes about absent brokers", absent::stop);
-            cluster.controller().addListener(absent);
             LogReporter reporter = new LogReporter(
                     partitions.shards().getFirst(),
                     cluster.commands(),
-                    new HostedLogs(partitions, service.views(), absent),
+                    new HostedLogs(partitions, service.views()),
                     node.id(),
                     service.views().current().incarnationId());
             cluster.controller().addListener(reporter);

@@ -1,10 +1,13 @@
 package io.ottla.controller.decide.election;
 
+import io.ottla.controller.image.AbsentLog;
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decides if the reported logs of a partition are enough to elect a leader. The partition waits for each replica without
@@ -17,6 +20,8 @@ import java.util.Optional;
  *   all committed records are there, and
  *     two logs are whole                                   10 s                        30 s
  *     no awaited replica is in sync or eligible            30 s                        30 s
+ *   a reporter obeys no notes, the last leader is back,
+ *     and no awaited replica is in sync or eligible        30 s                        no limit
  *   otherwise                                              no limit                    no limit
  * </pre>
  *
@@ -39,16 +44,24 @@ public record Ballot(
      * @param isStarting true if one of them runs, and will probably report
      * @param wentWithReporter true if none of them has sent a heartbeat or got metadata since a time when a reporting
      *     replica was in sync or eligible, as after a crash of all nodes
+     * @param mayBeNoted false if a reporter runs a release that knows no {@link AbsentLog}. The partition then waits
+     *     for the same replicas as in Kafka
      */
-    public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter) {}
+    public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter, boolean mayBeNoted) {}
 
     /** Tells if the partition's logs can be compared: it has several, and each of their brokers reports them. */
     public static boolean isPossible(PartitionRegistration partition, NodesImage nodes) {
-        ReplicaList replicas = partition.replicas();
-        return replicas.size() > 1
-                && replicas.filter(id ->
-                                nodes.broker(id) != null && !nodes.broker(id).heals())
-                        .isEmpty();
+        return partition.replicas().size() > 1 && all(partition.replicas(), nodes, BrokerRegistration::heals);
+    }
+
+    /** Tells if each of these replicas would obey an {@link AbsentLog} as a leader. */
+    public static boolean obeyNotes(ReplicaList replicas, NodesImage nodes) {
+        return all(replicas, nodes, BrokerRegistration::notesAbsentLogs);
+    }
+
+    private static boolean all(ReplicaList replicas, NodesImage nodes, Predicate<BrokerRegistration> test) {
+        return replicas.filter(id -> nodes.broker(id) != null && !test.test(nodes.broker(id)))
+                .isEmpty();
     }
 
     /** The replicas that can lead now. */
@@ -84,13 +97,22 @@ public record Ballot(
                 .union(partition.elr())
                 .filter(awaited::contains)
                 .isEmpty();
-        return isComplete(best) && !mayOneLead ? LONGER_WAIT_MS : NO_LIMIT;
+        boolean isAsInKafka = !missing.mayBeNoted()
+                && !missing.isStarting()
+                && logs.stream().anyMatch(log -> log.replica() == lastLeader());
+        return (isComplete(best) || isAsInKafka) && !mayOneLead ? LONGER_WAIT_MS : NO_LIMIT;
     }
 
     /** The missing replicas that may have a committed record which {@code best} lacks. */
     private ReplicaList awaited(LogSummary best) {
-        return missing.replicas()
-                .filter(id -> logs.stream().noneMatch(log -> log.covered().contains(id) && log.isPrefixOf(best)));
+        ReplicaList awaited = missing.replicas();
+        for (AbsentLog note : partition.absentLogs()) {
+            if (logs.stream()
+                    .anyMatch(log -> note.isCoveredBy(log.logEndOffset(), log.epochs()) && log.isPrefixOf(best))) {
+                awaited = awaited.without(note.replica());
+            }
+        }
+        return awaited;
     }
 
     /**

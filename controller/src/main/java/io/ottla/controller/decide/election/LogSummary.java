@@ -1,6 +1,5 @@
 package io.ottla.controller.decide.election;
 
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.List;
  * @param replica the id of the broker that has the log
  * @param highWatermark the records below it are committed. After a restart, it may be far behind
  * @param epochs the newest leader epochs that have batches in the log, ascending
- * @param covered the absent replicas that have no committed record beyond this log, by an {@link AbsentLog}
  */
 public record LogSummary(
         int replica,
@@ -20,8 +18,7 @@ public record LogSummary(
         boolean isDamaged,
         long logEndOffset,
         long highWatermark,
-        List<EpochEntry> epochs,
-        ReplicaList covered) {
+        List<EpochEntry> epochs) {
 
     /** Bounds a summary. A log that ends before all these epochs counts as merely behind. */
     static final int EPOCHS_MAX = 16;
@@ -34,21 +31,6 @@ public record LogSummary(
                 .filter(epoch -> epoch.startOffset() < logEndOffset)
                 .toList();
         epochs = List.copyOf(written.subList(Math.max(0, written.size() - EPOCHS_MAX), written.size()));
-    }
-
-    /** A log that proves nothing about absent replicas. */
-    public LogSummary(
-            int replica,
-            LogTrust trust,
-            boolean isDamaged,
-            long logEndOffset,
-            long highWatermark,
-            List<EpochEntry> epochs) {
-        this(replica, trust, isDamaged, logEndOffset, highWatermark, epochs, ReplicaList.EMPTY);
-    }
-
-    public LogSummary covering(ReplicaList absent) {
-        return new LogSummary(replica, trust, isDamaged, logEndOffset, highWatermark, epochs, absent);
     }
 
     /** Tells if the log has every record that its replica has acknowledged. */
@@ -82,8 +64,7 @@ public record LogSummary(
         return Math.min(endOffsetOf(laterEpoch - 1), other.endOffsetOf(laterEpoch - 1));
     }
 
-    /** The end of the records of this leader epoch and all earlier ones. */
-    long endOffsetOf(int epoch) {
+    private long endOffsetOf(int epoch) {
         for (EpochEntry entry : epochs) {
             if (entry.epoch() > epoch) {
                 return entry.startOffset();

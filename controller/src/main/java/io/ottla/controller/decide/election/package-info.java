@@ -11,7 +11,7 @@
  * </pre>
  *
  * A replica whose broker is away sends no report. Its leader has noted an {@link
- * io.ottla.controller.decide.election.AbsentLog}, which may show that it has nothing more.
+ * io.ottla.controller.image.AbsentLog}, which may show that it has nothing more.
  *
  * <p>The commands that act on these choices are in {@link io.ottla.controller.decide.partition}.
  */

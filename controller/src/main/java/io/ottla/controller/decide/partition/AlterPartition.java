@@ -7,6 +7,8 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.PartitionChange;
 import io.ottla.controller.decide.PartitionUpdates;
+import io.ottla.controller.decide.election.Ballot;
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.NodesImage;
@@ -32,7 +34,7 @@ public record AlterPartition(int brokerId, long brokerEpoch, List<Proposal> prop
         implements Command<List<AlterPartition.Outcome>> {
 
     /**
-     * The ISR that the leader wants.
+     * The ISR that the leader wants, and all its notes about the other replicas.
      *
      * @param leaderEpoch the leader epoch that the leader knows
      * @param partitionEpoch the partition epoch that the leader knows
@@ -43,8 +45,10 @@ public record AlterPartition(int brokerId, long brokerEpoch, List<Proposal> prop
             int leaderEpoch,
             int partitionEpoch,
             List<Member> isr,
-            LeaderRecoveryState recovery) {
+            LeaderRecoveryState recovery,
+            List<AbsentLog> absentLogs) {
         public Proposal {
+            absentLogs = List.copyOf(absentLogs);
             isr = List.copyOf(isr);
         }
     }
@@ -111,8 +115,15 @@ public record AlterPartition(int brokerId, long brokerEpoch, List<Proposal> prop
             }
             return new Refused(error.get());
         }
-        PartitionChange.Target target =
-                PartitionChange.Target.of(partition).with(isrOf(proposal)).with(proposal.recovery());
+        List<AbsentLog> obeyed = proposal.absentLogs().stream()
+                .filter(note -> Ballot.obeyNotes(
+                        partition.replicas().without(note.replica()),
+                        input.image().nodes()))
+                .toList();
+        PartitionChange.Target target = PartitionChange.Target.of(partition)
+                .with(isrOf(proposal))
+                .with(proposal.recovery())
+                .with(obeyed);
         Optional<PartitionChangeRecord> change = updates.alter(topic, proposal.partitionId(), target);
         boolean leaderChanges = change.isPresent()
                 && change.get().leader() != PartitionRegistration.NO_LEADER_CHANGE

@@ -62,7 +62,11 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
                                 .completeAtTakeover(id)
                                 .filter(reporters::contains)
                                 .isEmpty();
-        return new Ballot.Missing(silent, !starting.isEmpty(), wentWithReporter);
+        return new Ballot.Missing(
+                silent,
+                !starting.isEmpty(),
+                wentWithReporter,
+                Ballot.obeyNotes(reporters, input.image().nodes()));
     }
 
     private boolean isOnline(int replica, PartitionRegistration partition) {

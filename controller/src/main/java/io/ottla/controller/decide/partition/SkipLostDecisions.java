@@ -20,8 +20,8 @@ import java.util.List;
  * An id that is given out twice would make new records look like duplicates, and clients ignore a leader whose epoch
  * is older than one that they know.
  *
- * <p>The leaders and in-sync replicas may be outdated, too. So they are dropped wherever the logs can be compared, and
- * {@link ElectByLogs} finds the replica with all records.
+ * <p>The leaders, in-sync replicas and notes about absent logs may be outdated, too. So they are dropped wherever the
+ * logs can be compared, and {@link ElectByLogs} finds the replica with all records.
  */
 public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
     private static final long SKIPPED_PRODUCER_IDS = 1_000_000_000;
@@ -53,7 +53,8 @@ public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
                     record.leader(PartitionRegistration.NO_LEADER)
                             .isr(List.of())
                             .eligibleLeaderReplicas(null)
-                            .lastKnownElr(null);
+                            .lastKnownElr(null)
+                            .unknownTaggedFields(List.of());
                 }
                 records.add(new VersionedRecord(record, input.version().partitionRecordVersion()));
             });

@@ -2,6 +2,7 @@ package io.ottla.controller.decide.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
@@ -42,9 +43,14 @@ final class BallotTest {
             one log and an eligible replica   | 00 down         | 2 | last=1 elr=2    | nobody
             the last leader is whole          | 00 down         | 1 | last=1          | 1 by LOGS after 30 s
             the last leader is unsure         | 0? 00? down     | 1 | last=1          | nobody
-            the third has provably no more    | 0!> 00! down    | 2 | last=1          | 2 by NONE after 0 s
-            only the losing side proves that  | 00!> 01! down   | 2 | last=2          | nobody
-            the second may have more          | 00!> down down  | 2 | last=1          | nobody
+            the third has provably no more    | 0! 00! down     | 2 | last=1 noted    | 2 by NONE after 0 s
+            both have lost its end            | 0! 0! down      | 2 | last=1 noted    | nobody
+            only the losing side has its end  | 00! 01! down    | 2 | last=2 noted    | nobody
+            the second may have more          | 00! down down   | 2 | last=1 noted    | nobody
+            an earlier release notes nothing  | 0! 00! down     | 2 | last=1 mixed    | 2 by NONE after 30 s
+            there, the third is starting      | 0! 00! starting | 2 | last=1 mixed    | nobody
+            there, the last leader is missing | 0! 00! down     | 2 | last=3 mixed    | nobody
+            there, the third is eligible      | 0! 00! down     | 2 | last=1 elr=3 mixed | nobody
             without ELR it is whole           | 00 down         | 1 | isr=1           | 1 by LOGS after 0 s
             without ELR another is starting   | 00 starting     | 1 | isr=1           | 1 by LOGS after 10 s
             without ELR it is empty           | ! down          | 1 | isr=1           | nobody
@@ -57,7 +63,8 @@ final class BallotTest {
         ReplicaList replicas = ReplicaList.of(
                 IntStream.rangeClosed(1, logs.split(" +", -1).length).toArray());
         ReplicaList absent = replicas.filter(id -> reported.stream().noneMatch(log -> log.replica() == id));
-        Ballot.Missing missing = new Ballot.Missing(absent, logs.contains("starting"), logs.contains("unheard"));
+        Ballot.Missing missing = new Ballot.Missing(
+                absent, logs.contains("starting"), logs.contains("unheard"), !metadata.contains("mixed"));
         PartitionRegistration partition = partition(replicas, metadata);
         Election election = metadata.contains("unclean") ? Election.UNCLEAN : Election.CLEAN;
 
@@ -85,6 +92,7 @@ final class BallotTest {
                 PartitionRegistration.NO_LEADER,
                 LeaderRecoveryState.RECOVERED,
                 5,
-                5);
+                5,
+                metadata.contains("noted") ? List.of(new AbsentLog(3, 2, 0)) : List.of());
     }
 }

@@ -1,6 +1,5 @@
 package io.ottla.controller.decide.election;
 
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.stream.IntStream;
 /**
  * Reads logs from a short notation. Each digit is a record, and names its leader epoch. An underscore is a record that
  * retention has deleted, and a slash stands at the high watermark. Suffixes: {@code ?} unsure, {@code !} short, {@code *}
- * damaged, {@code >} covers the absent replica 3.
+ * damaged.
  */
 public final class Logs {
     private Logs() {}
@@ -33,7 +32,6 @@ public final class Logs {
         LogTrust atBest = text.contains("?") ? LogTrust.UNSURE : LogTrust.SURE;
         LogTrust trust = text.contains("!") ? LogTrust.SHORT : atBest;
         return new LogSummary(
-                        replica, trust, text.contains("*"), records.length(), Math.max(0, text.indexOf('/')), epochs)
-                .covering(text.contains(">") ? ReplicaList.of(3) : ReplicaList.EMPTY);
+                replica, trust, text.contains("*"), records.length(), Math.max(0, text.indexOf('/')), epochs);
     }
 }

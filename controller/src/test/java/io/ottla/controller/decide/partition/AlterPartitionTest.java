@@ -45,7 +45,8 @@ final class AlterPartitionTest {
 
     private Proposal isr(List<Member> members) {
         PartitionRegistration now = cluster.partition("t", 0);
-        return new Proposal(topic, 0, now.leaderEpoch(), now.partitionEpoch(), members, now.leaderRecoveryState());
+        return new Proposal(
+                topic, 0, now.leaderEpoch(), now.partitionEpoch(), members, now.leaderRecoveryState(), List.of());
     }
 
     private List<Member> members(Integer... ids) {
@@ -113,8 +114,8 @@ final class AlterPartitionTest {
             set(new PartitionChangeRecord().leader(1));
         }
 
-        Proposal proposal =
-                new Proposal(topic, 0, leaderEpoch, partitionEpoch, members(1, 2), LeaderRecoveryState.RECOVERED);
+        Proposal proposal = new Proposal(
+                topic, 0, leaderEpoch, partitionEpoch, members(1, 2), LeaderRecoveryState.RECOVERED, List.of());
 
         assertThat(propose(proposal)).isEqualTo(new Refused(expected));
         assertThat(cluster.lastRecords()).isEmpty();
@@ -131,9 +132,9 @@ final class AlterPartitionTest {
     void unknownTopicsAndPartitionsAreRefused() {
         List<Member> isr = members(1);
 
-        assertThat(propose(new Proposal(new Uuid(4, 4), 0, 0, 0, isr, LeaderRecoveryState.RECOVERED)))
+        assertThat(propose(new Proposal(new Uuid(4, 4), 0, 0, 0, isr, LeaderRecoveryState.RECOVERED, List.of())))
                 .isEqualTo(new Refused(ErrorCode.UNKNOWN_TOPIC_ID));
-        assertThat(propose(new Proposal(topic, 7, 0, 0, isr, LeaderRecoveryState.RECOVERED)))
+        assertThat(propose(new Proposal(topic, 7, 0, 0, isr, LeaderRecoveryState.RECOVERED, List.of())))
                 .isEqualTo(new Refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
     }
 
@@ -199,20 +200,26 @@ final class AlterPartitionTest {
         List<Member> isr = List.of(new Member(1, Member.ANY_EPOCH), new Member(2, Member.ANY_EPOCH));
 
         assertThat(propose(new Proposal(
-                        topic, 0, now.leaderEpoch(), now.partitionEpoch(), isr, LeaderRecoveryState.RECOVERED)))
+                        topic,
+                        0,
+                        now.leaderEpoch(),
+                        now.partitionEpoch(),
+                        isr,
+                        LeaderRecoveryState.RECOVERED,
+                        List.of())))
                 .isInstanceOf(Altered.class);
     }
 
     @Test
     void aRecoveringLeaderStaysAloneUntilItHasRecovered() {
         Refused invalid = new Refused(ErrorCode.INVALID_REQUEST);
-        Proposal toRecovering = new Proposal(topic, 0, 0, 0, members(1), LeaderRecoveryState.RECOVERING);
+        Proposal toRecovering = new Proposal(topic, 0, 0, 0, members(1), LeaderRecoveryState.RECOVERING, List.of());
         assertThat(propose(toRecovering)).isEqualTo(invalid);
 
         set(new PartitionChangeRecord().isr(List.of(1)).leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
         assertThat(propose(isr(1, 2))).isEqualTo(invalid);
 
-        Proposal recovered = new Proposal(topic, 0, 0, 1, members(1, 2), LeaderRecoveryState.RECOVERED);
+        Proposal recovered = new Proposal(topic, 0, 0, 1, members(1, 2), LeaderRecoveryState.RECOVERED, List.of());
         assertThat(propose(recovered))
                 .isEqualTo(new Altered(1, 0, ReplicaList.of(1, 2), LeaderRecoveryState.RECOVERED, 2));
     }

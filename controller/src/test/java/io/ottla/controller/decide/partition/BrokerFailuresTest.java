@@ -84,7 +84,8 @@ final class BrokerFailuresTest {
                 now.leaderEpoch(),
                 now.partitionEpoch(),
                 isr,
-                LeaderRecoveryState.RECOVERED);
+                LeaderRecoveryState.RECOVERED,
+                List.of());
         assertThat(cluster.accept(new AlterPartition(now.leader(), epoch(now.leader()), List.of(proposal)))
                         .getFirst())
                 .isInstanceOf(AlterPartition.Altered.class);

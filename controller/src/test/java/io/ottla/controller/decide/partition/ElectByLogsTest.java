@@ -65,6 +65,18 @@ final class ElectByLogsTest {
         assertThat(partition().leaderRecoveryState()).isEqualTo(LeaderRecoveryState.RECOVERED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, -1", "false, 2"})
+    void aReplicaWithoutANoteIsGivenUpOnlyBesideAnEarlierRelease(boolean isUpgraded, int leader) {
+        lose(3);
+        cluster.notingAbsentLogs(isUpgraded);
+        crash(1, 2);
+        report(1, "0!");
+        report(2, "00!");
+
+        assertThat(leaderAfter(30_000)).isEqualTo(leader);
+    }
+
     @Test
     void aBrokerThatOpensItsLogsIsAwaited() {
         crash(1, 2, 3);

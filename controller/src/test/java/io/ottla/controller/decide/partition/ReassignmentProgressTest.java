@@ -40,7 +40,8 @@ final class ReassignmentProgressTest {
                 now.leaderEpoch(),
                 now.partitionEpoch(),
                 Arrays.stream(isr).map(id -> new Member(id, Member.ANY_EPOCH)).toList(),
-                now.leaderRecoveryState());
+                now.leaderRecoveryState(),
+                List.of());
         long epoch = cluster.image().nodes().broker(now.leader()).epoch();
         cluster.accept(new AlterPartition(now.leader(), epoch, List.of(proposal)));
     }

@@ -53,7 +53,8 @@ public record InSyncCommands(BrokerCommands controller, int nodeId, LongSupplier
                 change.inSync().stream()
                         .map(member -> new Member(member.brokerId(), member.brokerEpoch()))
                         .toList(),
-                LeaderRecoveryState.RECOVERED);
+                LeaderRecoveryState.RECOVERED,
+                change.absentLogs());
     }
 
     private static InSyncAnswer answer(Outcome outcome) {

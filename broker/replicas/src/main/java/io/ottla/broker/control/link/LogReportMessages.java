@@ -6,14 +6,11 @@ import io.ottla.controller.decide.election.LogReport;
 import io.ottla.controller.decide.election.LogSummary;
 import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.decide.partition.ReportLogs;
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.LogReportsRequest;
 import io.ottla.wire.message.LogReportsResponse;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,9 +18,6 @@ import java.util.function.Consumer;
 public final class LogReportMessages {
     /** The index is the code in the request. */
     private static final List<LogTrust> TRUST_CODES = List.of(LogTrust.SURE, LogTrust.UNSURE, LogTrust.SHORT);
-
-    /** The tag of a log's field with {@link LogSummary#covered}: an int32 for each broker. Earlier releases ignore it. */
-    private static final int COVERED_TAG = 0;
 
     private LogReportMessages() {}
 
@@ -57,25 +51,7 @@ public final class LogReportMessages {
                         .map(epoch -> new LogReportsRequest.ReportedEpoch()
                                 .leaderEpoch(epoch.epoch())
                                 .startOffset(epoch.startOffset()))
-                        .toList())
-                .unknownTaggedFields(fieldsOf(log.covered()));
-    }
-
-    private static List<RawTaggedField> fieldsOf(ReplicaList covered) {
-        ByteBuffer ids = ByteBuffer.allocate(covered.size() * Integer.BYTES);
-        covered.toList().forEach(ids::putInt);
-        return covered.isEmpty() ? List.of() : List.of(new RawTaggedField(COVERED_TAG, ids.array()));
-    }
-
-    private static ReplicaList coveredIn(List<RawTaggedField> fields) {
-        for (RawTaggedField field : fields) {
-            if (field.tag() == COVERED_TAG) {
-                int[] ids = new int[field.data().length / Integer.BYTES];
-                ByteBuffer.wrap(field.data()).asIntBuffer().get(ids);
-                return ReplicaList.of(ids);
-            }
-        }
-        return ReplicaList.EMPTY;
+                        .toList());
     }
 
     /** The command for a request. An unknown code of trust counts as the lowest trust. */
@@ -95,7 +71,6 @@ public final class LogReportMessages {
         return new LogReport(
                 new PartitionId(entry.topicId(), entry.partitionIndex()),
                 entry.partitionEpoch(),
-                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs)
-                        .covering(coveredIn(entry.unknownTaggedFields())));
+                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs));
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.controller.decide.partition.AlterPartition.Proposal;
 import io.ottla.controller.decide.partition.AlterPartition.Refused;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ApiKey;
@@ -56,7 +57,8 @@ final class PartitionMessages {
                     .partitionIndex(proposal.partitionId())
                     .leaderEpoch(proposal.leaderEpoch())
                     .partitionEpoch(proposal.partitionEpoch())
-                    .leaderRecoveryState(proposal.recovery().code());
+                    .leaderRecoveryState(proposal.recovery().code())
+                    .unknownTaggedFields(AbsentLog.fieldsOf(proposal.absentLogs(), List.of()));
             if (withEpochs) {
                 partition.newIsrWithEpochs(proposal.isr().stream()
                         .map(member -> new AlterPartitionRequest.BrokerState()

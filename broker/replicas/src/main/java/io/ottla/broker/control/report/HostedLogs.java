@@ -1,6 +1,5 @@
 package io.ottla.broker.control.report;
 
-import io.ottla.broker.data.logs.AbsentLogs;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
@@ -8,13 +7,10 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.RemovalGuard;
-import io.ottla.controller.decide.election.AbsentLog;
 import io.ottla.controller.decide.election.LogReport;
 import io.ottla.controller.decide.election.LogSummary;
 import io.ottla.controller.decide.election.PartitionId;
-import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogTrust;
@@ -31,16 +27,14 @@ public final class HostedLogs implements LogReporter.Logs {
 
     private final Partitions partitions;
     private final ClusterViews views;
-    private final AbsentLogs absent;
     private final int brokerId;
 
     /** Each shard makes its own on first use. */
     private final LogVerifier[] verifiers;
 
-    public HostedLogs(Partitions partitions, ClusterViews views, AbsentLogs absent) {
+    public HostedLogs(Partitions partitions, ClusterViews views) {
         this.partitions = partitions;
         this.views = views;
-        this.absent = absent;
         this.brokerId = views.current().nodeId();
         this.verifiers = new LogVerifier[partitions.shards().size()];
     }
@@ -77,14 +71,6 @@ public final class HostedLogs implements LogReporter.Logs {
                 log.logEndOffset(),
                 log.highWatermark(),
                 log.epochs().entries());
-    }
-
-    /** The absent replicas that have no committed record beyond {@code log}. */
-    private ReplicaList coveredBy(LogSummary log, PartitionId id, ReplicaList replicas) {
-        ClusterImage image = views.current().image();
-        return replicas.filter(replica -> absent.of(id, replica, image)
-                .filter(note -> note.isCoveredBy(log) && AbsentLog.isUpheldBy(replicas.without(replica), image.nodes()))
-                .isPresent());
     }
 
     private boolean runsAlone(PartitionRegistration state) {
@@ -128,9 +114,7 @@ public final class HostedLogs implements LogReporter.Logs {
             if (!partition.isOf(id.topicId()) || partition.leadership().epoch() != state.leaderEpoch()) {
                 return Optional.empty();
             }
-            LogSummary log = summaryOf(partition, state, turn);
-            return Optional.of(
-                    new LogReport(id, state.partitionEpoch(), log.covering(coveredBy(log, id, state.replicas()))));
+            return Optional.of(new LogReport(id, state.partitionEpoch(), summaryOf(partition, state, turn)));
         }
     }
 }

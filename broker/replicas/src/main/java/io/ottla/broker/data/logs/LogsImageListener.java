@@ -116,9 +116,6 @@ public final class LogsImageListener {
         }
         if ((after.isStopping() && !before.isStopping())
                 || views.isReplaced() != wasReplaced
-                || (after.isRegistered()
-                        && !before.isRegistered()
-                        && image.nodes().brokers().size() > 1)
                 || !after.defaults().replaced().equals(before.defaults().replaced())) {
             // This also concerns replicas whose partitions are not part of the change.
             worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));

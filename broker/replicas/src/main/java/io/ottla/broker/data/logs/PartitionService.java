@@ -159,11 +159,6 @@ public final class PartitionService {
         return store.ledgers();
     }
 
-    /** Called once, before the start. */
-    public AbsentLogs readAbsentLogs() {
-        return new AbsentLogs(partitions(), views(), keeper, store.logs().dirs());
-    }
-
     public LogStarts logStarts() {
         return new LogStarts(store.logs(), keeper);
     }

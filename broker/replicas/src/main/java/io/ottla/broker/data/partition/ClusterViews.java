@@ -55,21 +55,23 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
 
     /**
      * The leadership of a partition, as this broker sees it. Before this broker has registered, it may know outdated
-     * in-sync replicas. So it neither leads nor follows in a partition with several replicas yet. A stopping broker
-     * follows no leader once it is out of the in-sync replicas, since leaders refuse the fetches of a broker that has left.
+     * in-sync replicas. So it leads no partition with several replicas yet. A stopping broker follows no leader once it
+     * is out of the in-sync replicas. Its fetches would only take time from the new leaders.
      *
      * <p>A replica that a reassignment has removed follows nobody. If it is added again, the leader would take a late fetch
      * with the end of the deleted log for the progress of the new, empty one.
      */
     public Leadership leadershipOf(PartitionRegistration registration) {
         ClusterView view = current;
-        boolean isReplicated = registration.replicas().size() > 1;
-        if (isReplaced() || !view.hosts(registration) || (isReplicated && !view.isRegistered())) {
+        if (isReplaced() || !view.hosts(registration)) {
             return leaderless(registration);
         }
         int leader = registration.leader();
         boolean leads = leader == view.nodeId();
-        if (leads && isReplicated) {
+        if (leads && registration.replicas().size() > 1) {
+            if (!view.isRegistered()) {
+                return leaderless(registration);
+            }
             return new Leadership(
                     leader, true, registration.leaderEpoch(), standing(registration), followed(registration));
         }
@@ -163,11 +165,6 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     @Override
     public boolean isActive(int brokerId) {
         return current.image().nodes().isActive(brokerId);
-    }
-
-    @Override
-    public boolean hasLeft(int brokerId) {
-        return current.image().nodes().hasLeft(brokerId);
     }
 
     /** @param brokers takes the id of a broker, on any thread */

@@ -6,7 +6,7 @@ import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.controller.image.ReplicaList;
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -27,10 +28,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedPartitions {
     private static final long REFUSAL_LINE_EVERY_MS = 30_000;
+
+    /** Gives the followers of a new leader time to fetch, and lets the notes about a broker share one request. */
+    private static final long ABSENCE_LOOK_MS = 500;
+
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartitions.class);
 
     private final PartitionTable table;
     private final Set<Partition> led = new LinkedHashSet<>();
+    /** The partitions that may need a note about an absent follower. A timer is set while there are any. */
+    private final Set<Partition> incomplete = new LinkedHashSet<>();
+
     /** Null until the broker can reach the controller. */
     private InSyncChanges changes;
 
@@ -58,9 +66,40 @@ public final class ReplicatedPartitions {
     void note(Partition partition, ShardTurn turn) {
         if (partition.replication() == null) {
             led.remove(partition);
-        } else if (led.add(partition) && !looksForLag) {
+            return;
+        }
+        if (led.add(partition) && !looksForLag) {
             looksForLag = true;
             lookForLagLater(partition, turn);
+        }
+        if (partition.replication().hasOutOfSync()) {
+            lookForAbsentLater(partition, turn);
+        }
+    }
+
+    private void lookForAbsentLater(Partition partition, ShardTurn turn) {
+        if (incomplete.isEmpty()) {
+            turn.timers().at(turn.nowMs() + ABSENCE_LOOK_MS, nowMs -> lookForAbsent(turn));
+        }
+        incomplete.add(partition);
+    }
+
+    /** Flushes each log up to its new notes, since a note helps only if a power failure leaves its end. */
+    private void lookForAbsent(ShardTurn turn) {
+        List<Partition> all = incomplete.stream().filter(led::contains).toList();
+        incomplete.clear();
+        for (Partition partition : all) {
+            PartitionLog log = partition.log();
+            Replication replication = partition.replication();
+            replication
+                    .noteAbsent(log.logEndOffset(), log.epochs().entries(), turn.steadyMs())
+                    .ifPresent(change -> ask(partition, change, turn));
+            if (!log.flushes().demand(replication.notedOffset())) {
+                table.touch(partition, turn);
+            }
+            if (!replication.isEachAccountedFor()) {
+                lookForAbsentLater(partition, turn);
+            }
         }
     }
 
@@ -246,10 +285,21 @@ public final class ReplicatedPartitions {
                 partition.log().space().isShort(turn.nowMs()) ? 0 : holdMs);
     }
 
-    /** True if this broker leads, and each of these replicas has fetched in its epoch. */
-    public static boolean isFollowedBy(Partition partition, ReplicaList replicas) {
-        Replication replication = partition.replication();
-        return replication != null && replicas.filter(replication::hasFetched).equals(replicas);
+    /** The offset below which a follower may read. An election may rely on its log not growing past its note. */
+    public static long boundOf(Partition partition, FollowerId follower) {
+        Optional<AbsentLog> note = partition.replication().noteOf(follower.brokerId());
+        PartitionLog log = partition.log();
+        if (note.isEmpty()) {
+            return log.logEndOffset();
+        }
+        return note.get().isCoveredBy(log.logEndOffset(), log.epochs().entries())
+                ? note.get().endOffset()
+                : 0;
+    }
+
+    /** See {@link Replication#holdBack}. */
+    public static void holdBack(Partition partition, FollowerId follower) {
+        partition.replication().holdBack(follower.brokerId());
     }
 
     /** True if the follower is in sync, or the controller has been asked to add it. */

@@ -17,6 +17,12 @@ final class Follower {
     private long caughtUpMs;
 
     private long fetchedMs = NEVER_MS;
+
+    /** The time at which the follower's end last changed, or was the leader's. */
+    private long movedMs;
+
+    /** True if compaction has left no record between the follower's end and that of its {@code AbsentLog}. */
+    private boolean isHeldBack;
     /** The time of the follower's last fetch while it was out of sync. */
     private long catchingUpMs = NEVER_MS;
     /** The leader's end at the time of the follower's last fetch. */
@@ -41,6 +47,7 @@ final class Follower {
      */
     Follower(int id, boolean inSync, boolean mayHaveShrunk, long nowMs) {
         this.id = id;
+        this.movedMs = nowMs;
         this.mayHaveShrunk = mayHaveShrunk;
         this.caughtUpMs = inSync ? nowMs : NEVER_MS;
     }
@@ -77,6 +84,9 @@ final class Follower {
         } else if (offset >= leaderEndAtFetch) {
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
         }
+        if (offset != logEndOffset || offset >= leaderLogEndOffset) {
+            movedMs = nowMs;
+        }
         mayHaveShrunk |= offset < logEndOffset;
         logEndOffset = offset;
         brokerEpoch = ofBrokerEpoch;
@@ -93,6 +103,22 @@ final class Follower {
         boolean isConfirmed = isReady && (wasReady || !mayHaveShrunk);
         wasReady = isReady;
         return isConfirmed;
+    }
+
+    /** The time for which the follower has been silent, or has stored none of the records that it gets. */
+    long stalledMs(long nowMs) {
+        return nowMs - movedMs;
+    }
+
+    void holdBack() {
+        isHeldBack = true;
+    }
+
+    /** True if the follower can get no further record below {@code offset}. Uses up {@link #holdBack}. */
+    boolean hasReached(long offset) {
+        boolean hasReached = isHeldBack || logEndOffset >= offset;
+        isHeldBack = false;
+        return hasReached;
     }
 
     void fetchedOutOfSync(long nowMs) {

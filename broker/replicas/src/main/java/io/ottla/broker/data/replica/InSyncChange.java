@@ -1,5 +1,6 @@
 package io.ottla.broker.data.replica;
 
+import io.ottla.controller.image.AbsentLog;
 import java.util.List;
 
 /**
@@ -9,8 +10,9 @@ import java.util.List;
  * @param partitionEpoch the partition epoch that the leader knows. The controller refuses the change if the partition
  *     has a different epoch
  * @param inSync the wanted replicas, the leader included
+ * @param absentLogs all notes that the partition is to have
  */
-public record InSyncChange(int leaderEpoch, int partitionEpoch, List<Member> inSync) {
+public record InSyncChange(int leaderEpoch, int partitionEpoch, List<Member> inSync, List<AbsentLog> absentLogs) {
     /**
      * @param brokerEpoch the epoch of the broker's registration. A follower tells it with each fetch. {@link
      *     ReplicaBrokers#NO_EPOCH} if unknown

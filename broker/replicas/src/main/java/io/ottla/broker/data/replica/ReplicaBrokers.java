@@ -13,9 +13,6 @@ public interface ReplicaBrokers {
     /** True if the broker may be in sync: it is registered, not fenced, and not shutting down. */
     boolean isActive(int brokerId);
 
-    /** True if the broker was active since it last registered, and no longer is. */
-    boolean hasLeft(int brokerId);
-
     /** True if the network between this broker and the other drops large packets. */
     default boolean losesLargePackets(int brokerId) {
         return false;

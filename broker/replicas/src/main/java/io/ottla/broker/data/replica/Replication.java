@@ -1,9 +1,11 @@
 package io.ottla.broker.data.replica;
 
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.Invariant;
+import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,9 @@ import java.util.Optional;
  *
  * <p>Until a change is settled, the controller may elect the replica that joins or leaves. So the high watermark waits
  * for this replica (KIP-497).
+ *
+ * <p>An {@link AbsentLog} comes and goes by the same changes. It binds the leader from the moment that it is asked
+ * for, until its removal is settled.
  */
 public final class Replication {
     /** The longest wait for a follower that is about to join the in-sync replicas. Its disk may just have filled. */
@@ -39,6 +44,13 @@ public final class Replication {
     private int partitionEpoch = -1;
     private ReplicaList inSync = ReplicaList.EMPTY;
     private long epochStartOffset;
+    private List<AbsentLog> absentLogs = List.of();
+
+    /** True if the controller has ignored a note, as Kafka's does. The leader asks again after its next {@link #lag}. */
+    private boolean isNoteIgnored;
+
+    /** The in-sync and eligible replicas according to the metadata. */
+    private ReplicaList electable = ReplicaList.EMPTY;
     /** The change that is ASKED or UNCERTAIN; null while the state is SETTLED. */
     private InSyncChange asked;
     /** True if {@link #asked} must be sent, for the first time or again. */
@@ -63,6 +75,9 @@ public final class Replication {
      * @param epochBegunAt the leader's log end offset when its epoch began
      */
     public void changed(PartitionRegistration to, long epochBegunAt, long nowMs) {
+        if (to.partitionEpoch() >= partitionEpoch) {
+            electable = to.isr().union(to.elr());
+        }
         if (to.partitionEpoch() <= partitionEpoch) {
             return;
         }
@@ -83,6 +98,7 @@ public final class Replication {
             }
         }
         inSync = to.isr();
+        absentLogs = to.absentLogs();
         asked = null;
         for (int replica : to.replicas().toList()) {
             if (replica != leaderId && find(replica) == null) {
@@ -110,8 +126,7 @@ public final class Replication {
     /**
      * The error for a follower's fetch, or {@link ErrorCode#NONE}. If the leader does not know the follower, the
      * leader's metadata may be out of date. So the follower gets an error after which it tries again. A fetch from
-     * before the follower's last start is refused, because the follower may have lost records since. So is that
-     * of a broker that has left: an election may rely on its log staying as it is ({@code AbsentLog}).
+     * before the follower's last start is refused, because the follower may have lost records since.
      */
     public ErrorCode refusal(FollowerId id) {
         Follower follower = find(id.brokerId());
@@ -120,14 +135,7 @@ public final class Replication {
         }
         boolean outdated = id.brokerEpoch() != ReplicaBrokers.NO_EPOCH
                 && id.brokerEpoch() < Math.max(follower.brokerEpoch(), brokers.epochOf(id.brokerId()));
-        boolean hasLeft = brokers.hasLeft(id.brokerId()) && id.brokerEpoch() <= brokers.epochOf(id.brokerId());
-        return outdated || hasLeft ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
-    }
-
-    /** True if the follower has fetched in this leader epoch. It then has no record that the leader lacks. */
-    public boolean hasFetched(int replicaId) {
-        Follower follower = find(replicaId);
-        return follower != null && follower.logEndOffset() >= 0;
+        return outdated ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
     }
 
     /**
@@ -266,6 +274,7 @@ public final class Replication {
      */
     private boolean mayBeInSync(Follower follower, int minInSync) {
         return isLive(follower)
+                && noteOf(follower.id()).isEmpty()
                 && (inSync.size() < Math.max(2, minInSync) || !brokers.losesLargePackets(follower.id()))
                 && (follower.brokerEpoch() == ReplicaBrokers.NO_EPOCH
                         || follower.brokerEpoch() == brokers.epochOf(follower.id()));
@@ -286,7 +295,8 @@ public final class Replication {
 
     /**
      * Decides after a fetch whether the follower joins the in-sync replicas. It must have all committed records. It
-     * must also have all records from before the leader's epoch, because they may be committed.
+     * must also have all records from before the leader's epoch, because they may be committed. A follower that has
+     * reached the end of its {@link AbsentLog} first loses that note.
      *
      * @return the change to send to the controller now. It may be an earlier change that must be sent again
      */
@@ -294,13 +304,27 @@ public final class Replication {
         Follower follower = find(replicaId);
         boolean hasAll = follower.confirmReach(Math.max(highWatermark, epochStartOffset));
         if (asked == null && !inSync.contains(replicaId) && hasAll && mayBeInSync(follower, minInSync)) {
-            ask(inSync.union(ReplicaList.of(replicaId)));
+            ask(inSync.union(ReplicaList.of(replicaId)), absentLogs);
+        } else if (asked == null && hasReachedNote(follower)) {
+            ask(
+                    inSync,
+                    absentLogs.stream()
+                            .filter(note -> note.replica() != replicaId)
+                            .toList());
         }
         return takeDue();
     }
 
+    private boolean hasReachedNote(Follower follower) {
+        Optional<AbsentLog> note = noteOf(follower.id());
+        return note.isPresent()
+                && isLive(follower)
+                && follower.hasReached(note.get().endOffset());
+    }
+
     /** Decides which in-sync followers have been behind for too long. Returns the change to send, as {@link #joins}. */
     public Optional<InSyncChange> lag(long logEndOffset, long nowMs) {
+        isNoteIgnored = false;
         if (asked == null) {
             ReplicaList left = inSync;
             for (Follower follower : followers) {
@@ -309,20 +333,88 @@ public final class Replication {
                 }
             }
             if (left.size() < inSync.size()) {
-                ask(left);
+                ask(left, absentLogs);
             }
         }
         return takeDue();
     }
 
-    private void ask(ReplicaList wanted) {
+    /**
+     * Asks for a note about each follower that is out of sync, and offline or stalled. Replaces the notes that this log
+     * does not cover, as when its leader was behind the last one. Returns the change to send, as {@link #joins}.
+     */
+    public Optional<InSyncChange> noteAbsent(long logEndOffset, List<EpochEntry> epochs, long nowMs) {
+        if (asked == null && !isNoteIgnored && inSync.filter(brokers::isActive).equals(inSync)) {
+            List<AbsentLog> notes = new ArrayList<>(absentLogs);
+            notes.removeIf(note -> !note.isCoveredBy(logEndOffset, epochs));
+            for (Follower follower : followers) {
+                if (isAbsent(follower, nowMs)
+                        && noteIn(notes, follower.id()).isEmpty()
+                        && haveOthersFetched(follower.id())) {
+                    notes.add(AbsentLog.atEnd(follower.id(), logEndOffset, epochs));
+                }
+            }
+            if (!notes.equals(absentLogs)) {
+                ask(inSync, notes);
+            }
+        }
+        return takeDue();
+    }
+
+    private boolean isAbsent(Follower follower, long nowMs) {
+        return !inSync.contains(follower.id()) && (!isLive(follower) || follower.stalledMs(nowMs) > lagMaxMs);
+    }
+
+    /** True if no replica that may lead next has records that this leader lacks, apart from {@code absentId}. */
+    private boolean haveOthersFetched(int absentId) {
+        return followers.stream()
+                .allMatch(other ->
+                        other.id() == absentId || !electable.contains(other.id()) || other.logEndOffset() >= 0);
+    }
+
+    /** The highest end of the notes, counting those that the leader has asked for; 0 if there is none. */
+    public long notedOffset() {
+        List<AbsentLog> notes = asked == null ? absentLogs : asked.absentLogs();
+        return notes.stream().mapToLong(AbsentLog::endOffset).max().orElse(0);
+    }
+
+    public boolean hasOutOfSync() {
+        return inSync.size() <= followers.size();
+    }
+
+    /** True if each follower is in sync or has its note. */
+    public boolean isEachAccountedFor() {
+        return asked == null && inSync.size() + absentLogs.size() > followers.size();
+    }
+
+    /** The note that the controller may have about a follower. The follower must get no records beyond it. */
+    public Optional<AbsentLog> noteOf(int replicaId) {
+        Optional<AbsentLog> settled = noteIn(absentLogs, replicaId);
+        return settled.isPresent() || asked == null ? settled : noteIn(asked.absentLogs(), replicaId);
+    }
+
+    private static Optional<AbsentLog> noteIn(List<AbsentLog> notes, int replicaId) {
+        for (AbsentLog note : notes) {
+            if (note.replica() == replicaId) {
+                return Optional.of(note);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Notes that a follower has found no record before the end of its note. Its next fetch then removes the note. */
+    public void holdBack(int replicaId) {
+        find(replicaId).holdBack();
+    }
+
+    private void ask(ReplicaList wanted, List<AbsentLog> notes) {
         List<InSyncChange.Member> members = new ArrayList<>(wanted.size());
         for (int replica : wanted.toList()) {
             Follower follower = find(replica);
             members.add(new InSyncChange.Member(
                     replica, follower == null ? brokers.epochOf(replica) : follower.brokerEpoch()));
         }
-        asked = new InSyncChange(leaderEpoch, partitionEpoch, List.copyOf(members));
+        asked = new InSyncChange(leaderEpoch, partitionEpoch, List.copyOf(members), List.copyOf(notes));
         sendDue = true;
         maybeSeen = false;
     }
@@ -341,6 +433,10 @@ public final class Replication {
         switch (answer) {
             case InSyncAnswer.Applied applied -> {
                 if (applied.leaderEpoch() == leaderEpoch && applied.partitionEpoch() >= partitionEpoch) {
+                    isNoteIgnored = applied.partitionEpoch() == partitionEpoch;
+                    absentLogs = change.absentLogs().stream()
+                            .filter(note -> !isNoteIgnored || absentLogs.contains(note))
+                            .toList();
                     partitionEpoch = applied.partitionEpoch();
                     inSync = applied.inSync();
                     asked = null;

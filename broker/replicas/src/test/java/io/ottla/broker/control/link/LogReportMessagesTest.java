@@ -6,7 +6,6 @@ import io.ottla.controller.decide.election.LogReport;
 import io.ottla.controller.decide.election.LogSummary;
 import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.decide.partition.ReportLogs;
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.io.Encoder;
@@ -23,8 +22,7 @@ final class LogReportMessagesTest {
     @ParameterizedTest
     @CsvSource({"SURE, 0", "UNSURE, 1", "SHORT, 2"})
     void theControllerReadsWhatTheBrokerHasSent(LogTrust trust, byte code) {
-        LogSummary log = new LogSummary(1, trust, true, 90, 80, List.of(new EpochEntry(2, 10), new EpochEntry(5, 70)))
-                .covering(ReplicaList.of(3, 9));
+        LogSummary log = new LogSummary(1, trust, true, 90, 80, List.of(new EpochEntry(2, 10), new EpochEntry(5, 70)));
         ReportLogs sent = new ReportLogs(1, 33, List.of(new LogReport(new PartitionId(new Uuid(3, 4), 6), 7, log)));
 
         ByteBuffer bytes =

@@ -25,7 +25,7 @@ class InSyncChangesTest {
     });
 
     private InSyncChange ask(int partition, int leaderEpoch) {
-        InSyncChange change = new InSyncChange(leaderEpoch, 1, List.of());
+        InSyncChange change = new InSyncChange(leaderEpoch, 1, List.of(), List.of());
         changes.ask(new InSyncChanges.Asked(TOPIC, partition, change, answer -> {}));
         shard.turn(0);
         return change;
@@ -67,7 +67,7 @@ class InSyncChangesTest {
         }
         List<InSyncAnswer> answers = new ArrayList<>();
 
-        changes.ask(new InSyncChanges.Asked(TOPIC, 0, new InSyncChange(1, 1, List.of()), answers::add));
+        changes.ask(new InSyncChanges.Asked(TOPIC, 0, new InSyncChange(1, 1, List.of(), List.of()), answers::add));
 
         assertThat(answers).containsExactly(new InSyncAnswer.Unsent());
     }

@@ -104,7 +104,8 @@ class InSyncReplicasTest {
                         List.of(
                                 new InSyncChange.Member(1, 10),
                                 new InSyncChange.Member(2, 20),
-                                new InSyncChange.Member(3, 30))));
+                                new InSyncChange.Member(3, 30)),
+                        List.of()));
     }
 
     @ParameterizedTest

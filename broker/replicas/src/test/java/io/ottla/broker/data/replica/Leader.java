@@ -7,6 +7,7 @@ import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,7 +65,8 @@ final class Leader implements ReplicaBrokers {
                 ID,
                 LeaderRecoveryState.RECOVERED,
                 leaderEpoch,
-                partitionEpoch);
+                partitionEpoch,
+                List.of());
     }
 
     /**
@@ -98,11 +100,6 @@ final class Leader implements ReplicaBrokers {
     @Override
     public long epochOf(int brokerId) {
         return epochs.getOrDefault(brokerId, NO_EPOCH);
-    }
-
-    @Override
-    public boolean hasLeft(int brokerId) {
-        return false;
     }
 
     @Override

@@ -150,7 +150,8 @@ final class ReplicaCluster {
                 leader,
                 partition.leaderRecoveryState(),
                 partition.leaderEpoch(),
-                partition.partitionEpoch());
+                partition.partitionEpoch(),
+                List.of());
     }
 
     private void elect(int leader) {
@@ -349,11 +350,6 @@ final class ReplicaCluster {
         @Override
         public long epochOf(int brokerId) {
             return metadata.get(seen).epochs().get(brokerId);
-        }
-
-        @Override
-        public boolean hasLeft(int brokerId) {
-            return false;
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.ottla.controller.decide.partition.AlterPartition.Member;
 import io.ottla.controller.decide.partition.AlterPartition.Outcome;
 import io.ottla.controller.decide.partition.AlterPartition.Proposal;
 import io.ottla.controller.decide.partition.AlterPartition.Refused;
+import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -89,7 +90,8 @@ public final class AlterPartitionHandler implements ApiHandler<AlterPartitionReq
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
                 isr,
-                LeaderRecoveryState.of(partition.leaderRecoveryState()));
+                LeaderRecoveryState.of(partition.leaderRecoveryState()),
+                AbsentLog.in(partition.unknownTaggedFields(), List.of()));
     }
 
     private static AlterPartitionResponse response(AlterPartitionRequest request, List<Outcome> outcomes) {

@@ -5,8 +5,10 @@ import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.LocalBatches;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.data.partition.ReplicatedPartitions;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
@@ -25,6 +27,12 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         if (other.isPresent()) {
             return other.get();
         }
+        if (terms.fromFollower() && !isFromLeader()) {
+            long bound = ReplicatedPartitions.boundOf(partition, terms.follower());
+            if (bound < partition.log().logEndOffset()) {
+                return readBelowNote(new LocalBatches(partition.log(), startOffset, bound), maxBytes, atLeast, nowMs);
+            }
+        }
         Arrival<Batches> batches = sources.batchesAt(partition, startOffset, terms.isolation());
         if (batches.hasFailed()) {
             // The error does not end a wait. The next attempt may succeed, and the client would ask again at once.
@@ -35,6 +43,18 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                     terms.minBytes() <= 0);
         }
         return batches.isReady() ? read(batches.value(), maxBytes, atLeast, nowMs) : empty(Throttling.REMOTE_PENDING);
+    }
+
+    /** Reads for a follower that has an {@code AbsentLog}. Its fetch soon comes again if it finds nothing. */
+    private FetchedRecords readBelowNote(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {
+        FetchedRecords found = read(batches, maxBytes, atLeast, nowMs);
+        if (found.error() != ErrorCode.NONE || found.recordsSizeInBytes() > 0 || found.isWithheld()) {
+            return found;
+        }
+        if (atLeast == AtLeast.ONE_BATCH) {
+            ReplicatedPartitions.holdBack(partition, terms.follower());
+        }
+        return FetchedRecords.withheld(asked.target(), found.offsets(), found.exhausted());
     }
 
     private FetchedRecords read(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {

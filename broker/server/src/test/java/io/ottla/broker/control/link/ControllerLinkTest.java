@@ -250,7 +250,7 @@ class ControllerLinkTest {
 
     private static AlterPartition.Proposal inSync(Uuid topic, long brokerEpoch) {
         List<AlterPartition.Member> isr = List.of(new AlterPartition.Member(BROKER, brokerEpoch));
-        return new AlterPartition.Proposal(topic, 0, 0, 0, isr, LeaderRecoveryState.RECOVERED);
+        return new AlterPartition.Proposal(topic, 0, 0, 0, isr, LeaderRecoveryState.RECOVERED, List.of());
     }
 
     @Test

@@ -49,7 +49,8 @@ class RangeRepairTest {
         partition.fill(149);
         List<Long> offsets = partition.offsets(node);
         cluster.host(3).kill();
-        partition.await("it is out of sync", () -> !partition.state().isr().contains(3));
+        partition.await(
+                "it counts as absent", () -> !partition.state().absentLogs().isEmpty());
 
         partition.flip(node, segment);
         partition.awaitDamage(node);
