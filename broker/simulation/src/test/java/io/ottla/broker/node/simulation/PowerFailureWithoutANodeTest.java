@@ -58,7 +58,7 @@ class PowerFailureWithoutANodeTest {
         awaitLeaderWith(4);
     }
 
-    private enum Absence {
+    enum Absence {
         STOPPED,
         FROZEN,
         CUT_OFF,
