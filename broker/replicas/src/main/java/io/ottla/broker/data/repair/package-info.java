@@ -1,73 +1,91 @@
 /**
- * Repairs the damaged or stale log of a replica, and takes a replica out of the way while it holds up the others.
+ * Repairs the damaged or stale log of a replica, and takes a replica out of the ISR while it holds up the others.
+ *
+ * <p>A log is <em>damaged</em> if a batch fails its checks, a segment is lost, or the disk refuses a read. Reads, starts
+ * and the weekly check of all logs find that. The file {@code ottla-ledger} keeps the damaged offsets through a restart. A
+ * compacted log is <em>stale</em> if the leader has removed tombstones or transaction markers that this replica never got.
  *
  * <h2>One way to repair</h2>
  *
- * A repair writes one segment beside the log, and then swaps it in. The segment gets its own sound batches, and those of
- * another replica in the place of the rest. The replica goes on leading or following, and needs room for one segment. If
- * one segment is not enough, a <em>rebuild</em> chains such repairs up to the log's end, and stores its progress in a
- * file's name. It has four causes:
+ * A repair writes one segment beside the log, and then swaps it in. The new segment gets the sound batches of the old one,
+ * and another replica's batches in the place of the damaged ones. Any running replica can deliver them, even one that is
+ * out of sync. The repaired replica goes on leading or following, and needs room for one segment.
  *
- * <ul>
- *   <li>The log is stale. All its records are taken from the leader.
- *   <li>An unfinished copy has skipped values for later ones, which an unclean election has lost. The follower catches up,
- *       and then takes the copied part from the leader again.
- *   <li>No replica's records fit the damaged range, since the logs were compacted at other times. The leader's records
- *       are taken from the start of a compacted log up to the damage, or up to the last tombstone that this log has removed.
- *   <li>The producers' state was read from the damaged batches. The later segments are copied locally to read it again.
- * </ul>
+ * <p>If one segment is not enough, a <em>rebuild</em> repeats that for each segment up to the log's end:
  *
- * Two kinds of follower are truncated instead, while they are neither in sync nor eligible: one whose damaged tail keeps
- * it from following, and a tiered one that has lost the producers' snapshot at its first local segment. That one begins
- * again after the bucket. Other damage above the high watermark waits until it is committed, or goes with an ordinary
- * truncation.
+ * <table>
+ *   <caption>The causes of a rebuild</caption>
+ *   <tr><th>cause <th>taken from the leader <th>the replica meanwhile
+ *   <tr><td>The log is stale <td>all records <td>is out of sync
+ *   <tr><td>A damaged log was compacted at other times than its sources, so their batches could bring a deleted key back
+ *       <td>all records up to the damage, or up to the last tombstone that this log has removed if that comes later
+ *       <td>stays in sync
+ *   <tr><td>A follower has copied past values that later records had replaced, and an unclean election has lost those later
+ *           records
+ *       <td>the part that it had copied <td>catches up first, and can be in sync
+ *   <tr><td>A start has read the producers' state from damaged batches
+ *       <td>nothing: the later segments are copied locally, to read that state again <td>stays in sync
+ * </table>
+ *
+ * <p>The name of the file {@code rebuild-…} holds the progress. So a rebuild goes on after a kill, and after an election it
+ * goes on with the new leader. It starts over only if that leader may have removed tombstones or markers whose values
+ * the rebuilt part has.
  *
  * <h2>Stepping aside</h2>
  *
  * A replica <em>steps aside</em> by telling the controller that it lies in the log directory {@code LOST} (KIP-858). Any
- * controller, also Kafka's, then takes it out of the in-sync replicas and moves the lead. It returns by naming its real
- * directory, and its log stays open meanwhile.
+ * controller, also Kafka's, then takes it out of the ISR, and elects another leader if needed. The replica returns by
+ * naming its real directory, and so does each start. Its log stays open meanwhile.
  *
  * <h2>What a replica does when</h2>
  *
  * <dl>
- *   <dt>a bit flips in a follower's old segment
- *   <dd>A read or the weekly scrub notes the damaged offsets. The follower fetches only those, from the leader or else any
- *       running replica, and swaps the segment. It stays in sync. Until the swap, its log is not moved, and is compacted
- *       only on a full disk.
- *   <dt>the same happens on the leader
- *   <dd>The leader repairs from its followers in the same way. Readers of the damaged offsets get a storage error and
- *       retry; writes and other reads go on. If the repair waits, or takes over 5 s (60 s if writes need this replica), the
- *       leader steps aside for an in-sync follower, returns at once, and goes on with the repair as a follower.
- *   <dt>a segment is lost, or the disk refuses a read
- *   <dd>Both count as damage. A refused read is tried again every 10 s, and its damage ends if that succeeds. A gap that
- *       no list of segments explains is in doubt: readers wait until the other replicas have told if they have records there.
- *   <dt>all running replicas lack the range
- *   <dd>The repair asks again after pauses of up to a minute, and readers wait. The lead passes round the in-sync replicas;
- *       the last one keeps it. Nothing is dropped until an operator runs {@code ottla give-up}: the leader then writes its
- *       segment without the range, and the others repair from it. With {@code unclean.leader.election.enable}, readers
- *       skip the range after 30 s, but the log keeps its damage, so that a returning replica still repairs it.
+ *   <dt>a follower's committed records are damaged
+ *   <dd>The follower fetches only those, from the leader or else any running replica, and swaps the segment. It stays in
+ *       sync, and clients notice nothing. Until the swap, the log does not move to another log directory, and is compacted
+ *       only on a full disk. A read that the disk has refused is also tried again every 10 s.
+ *   <dt>the leader's committed records are damaged
+ *   <dd>The leader repairs from its followers in the same way. Readers of the damaged offsets get {@code
+ *       KAFKA_STORAGE_ERROR} and retry; writes and other reads go on. If the repair lacks a source or room, or takes over
+ *       5 s (60 s if {@code min.insync.replicas} needs this replica), the leader steps aside for an in-sync follower. It
+ *       returns at once, and goes on with the repair as a follower. A leader without such a follower keeps the lead.
+ *   <dt>records above the high watermark are damaged
+ *   <dd>The replica stays in sync, and repairs them once they are committed. A truncation after an election may remove
+ *       them first. If the damage keeps a follower from fetching, the follower steps aside, truncates the damaged tail,
+ *       returns, and fetches the records again.
+ *   <dt>no running replica has the damaged records
+ *   <dd>The repair asks again after pauses of up to a minute, and readers of these offsets wait. A replica that returns
+ *       with the records ends the wait. With {@code unclean.leader.election.enable}, readers skip the range after 30 s,
+ *       but the log keeps its damage, so that a returning replica still repairs it.
+ *   <dt>an operator runs {@code ottla give-up} for such records
+ *   <dd>The leader writes its segment without them, the other damaged replicas repair from the leader, and readers go on.
+ *       A replica that was down with a sound copy keeps that copy, and rejoins the ISR as usual. The others do not fetch the
+ *       records again, so consumers get them only while that replica leads.
+ *   <dt>a log from Kafka has a gap between two segments
+ *   <dd>Such a log has no list of its segments, so a segment may be lost, or the records never existed. Readers wait at
+ *       the gap until the other replicas have told whether they have records there. If one has, the gap is damage.
+ *   <dt>a tiered follower has lost the producers' snapshot of its first local segment
+ *   <dd>The follower steps aside, truncates its whole local log, and copies the records that come after the uploaded ones.
  *   <dt>the partition has no other replica
  *   <dd>Nothing is repaired. Readers of the damage get {@code CORRUPT_MESSAGE}, and can seek past it.
  *   <dt>the disk has no room for the repair
- *   <dd>The repair waits for room for one segment, for which it may use the disk's reserve. It deletes nothing to get it,
- *       but on a full disk, compaction works on the log's other segments. The replica keeps its damage and stays in sync;
- *       a leader hands over.
- *   <dt>the disk refuses new records
- *   <dd>The replica steps aside if writes go on without it, and returns at once when they need it. It also returns
- *       once it has room, and for another try after 20 s to 10 minutes.
- *   <dt>each write takes seconds
- *   <dd>The replica stays aside as for a full disk: after 6 s if followers have proved much faster, or else after 20 s if
- *       none has proved as slow and two others are in sync. A replica that {@code min.insync.replicas} needs does not leave.
- *   <dt>the node is killed in the middle
- *   <dd>The start finds the old segment or the new one, and deletes a half-written one. The ledger still has the damage,
- *       and the file {@code rebuild-…} the progress, so only that segment is done again. A rebuild starts over only if
- *       the leader may have removed tombstones or markers that the done part needs. An absence is not stored: the start
- *       reports the replica in its directory.
- *   <dt>a compacted replica returns after a month
+ *   <dd>The repair waits for room for one segment, for which it may use {@code ottla.disk.reserve.bytes}. The replica
+ *       keeps its damage and stays in sync; a leader steps aside for a moment. Compaction works on the log's other
+ *       segments. If that frees too little, the operator must make room.
+ *   <dt>the disk is full
+ *   <dd>If the other in-sync replicas are enough for {@code min.insync.replicas}, the replica steps aside and stays out,
+ *       and producers go on with the others. It returns once it has room, as soon as the ISR falls below the minimum, and
+ *       for another try after 20 s to 10 minutes. If the others are not enough, it stays, and a leader keeps the lead. Reads
+ *       then go on, and writes fail until there is room.
+ *   <dt>each write to the disk takes seconds
+ *   <dd>The rules of a full disk hold, but the replica first makes sure that the others are faster. It steps aside after
+ *       6 s if followers have proved much faster. Without that proof it waits 20 s, and needs two others in sync.
+ *   <dt>the node is killed during a repair
+ *   <dd>The start finds the old segment or the new one, and deletes a half-written one. Only that segment is done again.
+ *   <dt>a replica of a compacted topic returns after a month
  *   <dd>The others have kept tombstones for {@code ottla.tombstone.hold.ms}, a week by default. If the leader has removed
- *       none since the replica's end, it just catches up. Otherwise its follower stops at the first gap: the log is stale.
- *       It stays out of sync, and is rebuilt from its start with the leader's records. Then it catches up.
+ *       none since the replica's end, the replica just catches up. Otherwise it stops fetching at the first gap in the
+ *       leader's offsets, rebuilds its stale log, and then catches up.
  * </dl>
  *
  * <h2>Classes</h2>
