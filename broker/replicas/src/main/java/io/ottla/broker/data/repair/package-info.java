@@ -18,7 +18,8 @@
  *   <tr><th>cause <th>taken from the leader <th>the replica meanwhile
  *   <tr><td>The log is stale <td>all records <td>is out of sync
  *   <tr><td>A damaged log was compacted at other times than its sources, so their batches could bring a deleted key back
- *       <td>all records up to the damage, or up to the last tombstone that this log has removed if that comes later
+ *       <td>all records up to the end of the damage, or up to the last tombstone that this log has removed if that comes
+ *           later. The segments after that are copied locally
  *       <td>stays in sync
  *   <tr><td>A follower has copied past values that later records had replaced, and an unclean election has lost those later
  *           records
@@ -28,8 +29,8 @@
  * </table>
  *
  * <p>The name of the file {@code rebuild-…} holds the progress. So a rebuild goes on after a kill, and after an election it
- * goes on with the new leader. It starts over only if that leader may have removed tombstones or markers whose values
- * the rebuilt part has.
+ * goes on with the new leader. It starts over only if that leader may have removed a tombstone or a marker meanwhile,
+ * which a record in the rebuilt part needs.
  *
  * <h2>Stepping aside</h2>
  *
@@ -54,8 +55,8 @@
  *       them first. If the damage keeps a follower from fetching, the follower steps aside, truncates the damaged tail,
  *       returns, and fetches the records again.
  *   <dt>no running replica has the damaged records
- *   <dd>The repair asks again after pauses of up to a minute, and readers of these offsets wait. A replica that returns
- *       with the records ends the wait. With {@code unclean.leader.election.enable}, readers skip the range after 30 s,
+ *   <dd>The repair asks again after pauses of up to a minute, and readers of these offsets keep retrying. A replica that
+ *       returns with the records ends the wait. With {@code unclean.leader.election.enable}, readers skip the range after 30 s,
  *       but the log keeps its damage, so that a returning replica still repairs it.
  *   <dt>an operator runs {@code ottla give-up} for such records
  *   <dd>The leader writes its segment without them, the other damaged replicas repair from the leader, and readers go on.
@@ -74,7 +75,7 @@
  *       segments. If that frees too little, the operator must make room.
  *   <dt>the disk is full
  *   <dd>If the other in-sync replicas are enough for {@code min.insync.replicas}, the replica steps aside and stays out,
- *       and producers go on with the others. It returns once it has room, as soon as the ISR falls below the minimum, and
+ *       and producers go on with the others. It returns when it has room, or the ISR falls below the minimum, or else
  *       for another try after 20 s to 10 minutes. If the others are not enough, it stays, and a leader keeps the lead. Reads
  *       then go on, and writes fail until there is room.
  *   <dt>each write to the disk takes seconds
