@@ -22,6 +22,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.compaction.DirtyRange;
 
 /** Tests a log whose batches, index entries and rolls are written by another thread. */
 class BackgroundWriteTest {
@@ -142,6 +146,47 @@ class BackgroundWriteTest {
             assertThat(writer.bed.log.segmentCount()).isGreaterThan(1);
             assertThat(writer.files()).isEqualTo(filesOfOwnWrites(segmentBytes, transactions));
         }
+    }
+
+    /** A roll forces index files, which takes for ever if fsync hangs. */
+    @ParameterizedTest
+    @CsvSource({"delete, false", "delete, true", "compact, false", "compact, true"})
+    void retentionAndCompactionLeaveARollToTheOtherThread(String policy, boolean hasRun) throws IOException {
+        LogTestBed bed = LogTestBed.simulated(1)
+                .with("cleanup.policy", policy)
+                .with("segment.bytes", 100)
+                .open();
+        bed.log.health().watch(() -> {});
+        for (int i = 0; i < 3; i++) {
+            bed.append(bed.keyed("key", "value"));
+        }
+        bed.flush();
+        bed.log.updateHighWatermark(3);
+        bed.log.writes().expect();
+        bed.stage(bed.keyed("key", "value").build());
+        bed.log.writes().copyBorrowed();
+        BackgroundWrite roll = bed.log.writes().begin().orElseThrow();
+        assertThat(bed.log.writes().isRolling()).isTrue();
+        if (hasRun) {
+            roll.run();
+        }
+
+        if (policy.equals("compact")) {
+            DirtyRange dirty = bed.log.compactor().due(bed.nowMs).orElseThrow();
+            bed.run(bed.log.compactor().begin(dirty, bed.tools(1 << 20), bed.nowMs));
+        } else {
+            bed.log.advanceLogStartOffset(1);
+            bed.log.retention().apply(bed.nowMs);
+        }
+
+        assertThat(bed.readAll(bed.log.logStartOffset())).doesNotContainKey(0L);
+        assertThat(roll.run()).as("the roll was still to run").isNotEqualTo(hasRun);
+        assertThat(bed.log.writes().advance()).isTrue();
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.disk.delete(bed.folder.resolve(SegmentFileName.of(3, SegmentFileName.Kind.LOG)));
+        assertThat(bed.recoverReplica(3, false).health().condition())
+                .as("the list has the roll and the removal")
+                .isEqualTo(new LogCondition(LogTrust.SHORT, List.of()));
     }
 
     /** Java locks a file during a gathering write, and an I/O loop that sends from this file would wait for the disk. */

@@ -195,8 +195,8 @@ public final class LogWriter {
         // If the disk is too full for the snapshot or the new segment, the log keeps its old segment.
         log.snapshots.write(next.baseOffset(), producers);
         next.createFiles();
-        log.segmentList.afterRoll(next);
         noteRolled(next);
+        log.segmentList.afterWrite();
     }
 
     private LogSegment segmentAt(long baseOffset, long nowMs) {
@@ -257,7 +257,11 @@ public final class LogWriter {
 
     /** Waits for the write in the background. Batches that were staged after its beginning stay staged. */
     void awaitBackground() throws IOException {
+        int segmentsBefore = log.segments.count();
         background.await();
+        if (log.segments.count() > segmentsBefore) {
+            log.segmentList.afterWrite();
+        }
         StagedBatches batches = firstBatches();
         if (batches.lent() > 0) {
             if (!batches.aborted().isEmpty()) {

@@ -49,8 +49,8 @@ public final class SegmentListFile {
 
     private boolean isUnforced;
 
-    /** The roll on another thread that has the list; null if there is none. */
-    private BackgroundWrite roll;
+    /** The last step of a roll on another thread, which lists the new segment; null if there is none. */
+    private BackgroundWrite listing;
 
     SegmentListFile(LogState log, RecoveredFiles found) {
         this.log = log;
@@ -59,33 +59,29 @@ public final class SegmentListFile {
         this.isUnforced = list != null && !found.unchanged();
     }
 
-    /** Lists a new segment, whose files exist. Call this before the segment is added to the log. */
-    public void afterRoll(LogSegment next) throws IOException {
+    /**
+     * Lets the other thread list the segment that it creates. If the log changes the list before that thread has come so
+     * far, the step is dropped, and {@link #afterWrite} makes up for it. So the log never waits for the rest of the roll.
+     */
+    public void afterRoll(LogSegment next, BackgroundWrite roll) {
         if (isKept()) {
-            append(linesOfRoll(next));
+            List<String> lines = linesOfEnd(Entry.ofSize(log.segments.active().sizeBytes()));
+            lines.add(Entry.GROWING.lineAt(next.baseOffset()));
+            listing = new BackgroundWrite();
+            listing.add(() -> change(lines, false), () -> {});
+            roll.add(listing::run, () -> isUnforced = true);
         }
     }
 
-    /** Leaves {@link #afterRoll(LogSegment)} to another thread. */
-    public void afterRoll(LogSegment next, BackgroundWrite write) {
-        if (isKept()) {
-            List<String> lines = linesOfRoll(next);
-            roll = write;
-            write.add(() -> change(lines, false), () -> isUnforced = true);
+    /** The lines that let the list end as the log does, with this entry for the active segment. */
+    private List<String> linesOfEnd(Entry ofActive) {
+        int first = list.entries().isEmpty() ? 0 : Math.max(0, log.segments.floor(list.entries().lastKey()));
+        List<String> lines = new ArrayList<>();
+        lines.add(SegmentList.removal(log.segments.get(first).baseOffset(), Long.MAX_VALUE));
+        for (LogSegment segment : log.segments.view().subList(first, log.segments.count())) {
+            Entry entry = segment == log.segments.active() ? ofActive : Entry.ofSize(segment.sizeBytes());
+            lines.addAll(SegmentList.linesOf(segment.facts(), entry));
         }
-    }
-
-    private List<String> linesOfRoll(LogSegment next) {
-        List<String> lines = linesOfEnd(Entry.ofSize(log.segments.active().sizeBytes()));
-        lines.add(Entry.GROWING.lineAt(next.baseOffset()));
-        return lines;
-    }
-
-    /** The lines that let the list end with the active segment. */
-    private List<String> linesOfEnd(Entry entry) {
-        SegmentFacts active = log.segments.active().facts();
-        List<String> lines = new ArrayList<>(List.of(SegmentList.removal(active.baseOffset(), Long.MAX_VALUE)));
-        lines.addAll(SegmentList.linesOf(active, entry));
         return lines;
     }
 
@@ -98,15 +94,15 @@ public final class SegmentListFile {
             list = null;
             sizeBytes = 0;
             log.environment.disk().delete(path());
-        } else if (isTooLong()) {
+        } else if (list.entries().firstKey() == log.segments.first().baseOffset() && endsElsewhere()) {
             change(linesOfEnd(Entry.GROWING), true);
         } else {
             append(List.of(SegmentList.removal(0, log.segments.first().baseOffset() - 1)));
         }
     }
 
-    private boolean isTooLong() {
-        return list.entries().lastKey() > log.segments.active().baseOffset();
+    private boolean endsElsewhere() {
+        return list.entries().lastKey() != log.segments.active().baseOffset();
     }
 
     /**
@@ -130,14 +126,14 @@ public final class SegmentListFile {
         }
     }
 
-    /** Writes a list that is overdue, as after a move or a shortage. Usually costs a few comparisons. */
+    /** Lists a new segment, or writes a list that is overdue after a move or a shortage. Usually costs a few comparisons. */
     public void afterWrite() throws IOException {
         boolean isNeeded =
                 list != null || log.segments.count() > 1 || log.segments.first().baseOffset() > 0;
         if (!isNeeded || !isKept()) {
             return;
         }
-        if (sizeBytes == 0 || isTooLong()) {
+        if (sizeBytes == 0 || endsElsewhere()) {
             append(linesOfEnd(Entry.GROWING));
             log.noteNamesChanged();
         }
@@ -180,17 +176,14 @@ public final class SegmentListFile {
 
     /** True if the log keeps a list. Takes the list back from another thread, or begins it with the present segments. */
     private boolean isKept() {
-        if (roll != null) {
-            roll.join();
-            roll = null;
+        if (listing != null) {
+            listing.cancel();
+            listing = null;
         }
         if (list == null && log.health.isRepairable()) {
             list = new SegmentList();
             list.noteComplete();
-            for (LogSegment segment : log.segments.view()) {
-                Entry entry = segment == log.segments.active() ? Entry.GROWING : Entry.ofSize(segment.sizeBytes());
-                list.apply(SegmentList.linesOf(segment.facts(), entry));
-            }
+            list.apply(linesOfEnd(Entry.GROWING));
         }
         return list != null;
     }
@@ -211,9 +204,11 @@ public final class SegmentListFile {
         list.apply(lines);
         long sizeBytesMax =
                 SLACK_BYTES + (long) BYTES_PER_SEGMENT_MAX * list.entries().size();
-        if (sizeBytes > 0 && sizeBytes <= sizeBytesMax) {
+        long position = sizeBytes;
+        sizeBytes = 0;
+        if (position > 0 && position <= sizeBytesMax) {
             try (DiskFile file = disk.open(path(), Disk.Mode.WRITE)) {
-                sizeBytes = write(file, sizeBytes, lines, forces);
+                sizeBytes = write(file, position, lines, forces);
                 return;
             } catch (ShortageException | NoSuchFileException fullOrDeleted) {
                 // The whole list is usually shorter than the file.
