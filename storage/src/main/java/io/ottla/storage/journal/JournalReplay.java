@@ -1,5 +1,7 @@
 package io.ottla.storage.journal;
 
+import io.ottla.storage.checkpoint.CheckpointText;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.FailedSyncException;
@@ -14,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +45,9 @@ public final class JournalReplay {
 
     /** The segments stay open until they are forced, since a new descriptor might miss a failed writeback. */
     private final Map<Path, DiskFile> written = new LinkedHashMap<>();
+
+    /** By the name of the partition's folder; null until a mark needs them. */
+    private Map<String, Long> cleanedOffsets;
 
     private final Set<Path> forced = new HashSet<>();
     private final List<FailedSyncException> failedSyncs = new ArrayList<>();
@@ -161,9 +167,40 @@ public final class JournalReplay {
 
     private void findMarksIn(Path log) throws IOException {
         if (disk.stat(log).kind() == Disk.Kind.FOLDER) {
-            for (JournalMark mark : JournalMark.in(log, disk.list(log))) {
-                marks.computeIfAbsent(mark.id(), id -> new ArrayList<>()).add(mark);
+            List<String> names = disk.list(log);
+            for (JournalMark mark : JournalMark.in(log, names)) {
+                if (!isOutdated(mark, names)) {
+                    marks.computeIfAbsent(mark.id(), id -> new ArrayList<>()).add(mark);
+                }
             }
+        }
+    }
+
+    /**
+     * True if the mark's segment is closed and compacted. The log had deleted that mark before, so a copy has brought it
+     * back, as rsync does without {@code --delete}. Its entries would overwrite the compacted records.
+     */
+    private boolean isOutdated(JournalMark mark, List<String> names) throws IOException {
+        String segment = mark.segment().getFileName().toString();
+        if (names.stream().noneMatch(name -> name.endsWith(".log") && name.compareTo(segment) > 0)) {
+            return false;
+        }
+        if (cleanedOffsets == null) {
+            cleanedOffsets = readCleanedOffsets();
+        }
+        return cleanedOffsets.getOrDefault(mark.folder().getFileName().toString(), 0L) > mark.baseOffset();
+    }
+
+    private Map<String, Long> readCleanedOffsets() throws IOException {
+        ByteBuffer content = AtomicFile.read(disk, folder.logDir().resolve("cleaner-offset-checkpoint"))
+                .orElse(ByteBuffer.allocate(0));
+        Map<String, Long> offsets = new HashMap<>();
+        try {
+            CheckpointText.parse(content, 3)
+                    .forEach(words -> offsets.put(words.get(0) + "-" + words.get(1), Long.parseLong(words.get(2))));
+            return offsets;
+        } catch (IOException | NumberFormatException damagedOrMissing) {
+            return Map.of();
         }
     }
 
@@ -246,7 +283,8 @@ public final class JournalReplay {
         segment.read(position, found);
         if (!found.flip().equals(content)) {
             throw new IOException("its journal differs from its logs, and the folder " + JournalFolder.BARRIER
-                    + " is gone. If Kafka or an earlier release has run there since the crash, delete "
+                    + " is gone. If Kafka or an earlier release has run there since the crash, or a copy has"
+                    + " brought back an old journal, delete "
                     + JournalFolder.NAME + ". If not, create the missing folder");
         }
     }

@@ -3,8 +3,10 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.dirs.StoppedFolder;
 import io.ottla.storage.dirs.StrayLog;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
@@ -14,9 +16,11 @@ import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,30 @@ class JournalReplayTest {
         bed.replay();
 
         assertThat(bed.readAfterPowerFailure()).isEqualTo(bed.acknowledged);
+    }
+
+    /** The first pass of a copy has taken the journal and the mark, and the second has deleted nothing. */
+    @Test
+    void anOldJournalLeavesACompactedSegmentAlone() throws IOException {
+        JournalTestBed copied = new JournalTestBed(1);
+        copied.write("a");
+        copied.write("b", "a", "c", "b");
+        LogTestBed log = copied.logs;
+        List<JournalMark> marks = JournalMark.in(log.folder, log.names());
+        assertThat(marks).hasSize(1);
+        log.log.roll(log.nowMs);
+        assertThat(log.compact()).isTrue();
+        Map<Long, String> compacted = log.readAll(0);
+        log.disk = log.simulatedDisk().afterKill();
+        AtomicFile.replace(
+                log.disk,
+                LogTestBed.LOG_DIR.resolve(OffsetCheckpoint.CLEANER.fileName()),
+                StandardCharsets.UTF_8.encode("0\n1\nt 0 5\n"));
+        marks.getFirst().create(log.disk);
+
+        copied.replay();
+
+        assertThat(log.open(0, 5, false).readAll(0)).isEqualTo(compacted);
     }
 
     @Test
