@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
@@ -11,6 +12,7 @@ import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,7 +49,23 @@ class MarkRecoveryTest {
                 .isEqualTo(new CompactionMarks(removed, cleaned));
     }
 
+    /** A restore over the folder leaves the rebuild's file, and brings back the segments that it had replaced. */
+    @ParameterizedTest
+    @CsvSource({"true, 4", "false, 0"})
+    void onlyAKeptRebuildGoesOnWhereItWas(boolean areKept, long nextOffset) throws IOException {
+        bed.disk.open(bed.folder.resolve("rebuild-4-9-0-0"), Disk.Mode.CREATE).close();
+        Rebuild expected = new Rebuild(nextOffset, 9);
+
+        assertThat(marksAfterKill(areKept, OptionalLong.empty()).rebuild()).contains(expected);
+        assertThat(marksAfterKill(true, OptionalLong.empty()).rebuild()).contains(expected);
+    }
+
     private CompactionMarks recover(boolean areKept, OptionalLong cleanedOffset) {
+        StoredMarks marks = marksAfterKill(areKept, cleanedOffset);
+        return new CompactionMarks(marks.offset(Mark.REMOVED), marks.offset(Mark.CLEANED));
+    }
+
+    private StoredMarks marksAfterKill(boolean areKept, OptionalLong cleanedOffset) {
         bed.disk = bed.simulatedDisk().afterKill();
         RecoveryRequest request = new RecoveryRequest(
                 LogTestBed.PARTITION,
@@ -63,9 +81,8 @@ class MarkRecoveryTest {
                 0,
                 0,
                 areKept ? Set.of(Kept.ALL_WRITES, Kept.COMPACTION_MARKS) : Set.of(Kept.ALL_WRITES));
-        StoredMarks marks = LogRecovery.recover(bed.disk, request, Optional.of(expected))
+        return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .files()
                 .marks();
-        return new CompactionMarks(marks.offset(Mark.REMOVED), marks.offset(Mark.CLEANED));
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import java.io.IOException;
@@ -23,6 +24,12 @@ final class MarkRecovery {
         if (folder.hasOtherReplicas() && !folder.expected().has(ExpectedLog.Kept.COMPACTION_MARKS)) {
             boolean mayHaveGaps = cleanedOffset.isPresent()
                     || folder.request().config().cleanup().compacts();
+            if (mayHaveGaps && found.has(Mark.REBUILD)) {
+                // A restore over the folder may have brought back the stale segments that the rebuild had replaced.
+                Rebuild begun = found.rebuild().orElseThrow();
+                found = found.store(
+                        Mark.REBUILD, List.of(0L, begun.fetchedEndOffset(), 0L, begun.unfitEndOffset()), disk, path);
+            }
             return raise(found.store(Mark.CLEANED, List.of(), disk, path), mayHaveGaps ? logEndOffset : 0, disk, path);
         }
         if (found.has(Mark.REMOVED)) {
