@@ -53,6 +53,7 @@ class MixedCopyTest {
     private KafkaProducer<String, String> producer;
     private Path volume;
     private Path copy;
+    private int fillerRounds;
 
     @BeforeEach
     void writeKeys() throws Exception {
@@ -134,13 +135,23 @@ class MixedCopyTest {
                 .all()
                 .get();
         nodes.patience().await("the removal of the tombstones", () -> {
-            for (int i = 0; i < 50; i++) {
-                write("filler " + i % 5, "later");
-            }
-            producer.flush();
-            Thread.sleep(300);
-            return Stream.of(1, 2, 3).noneMatch(id -> mentions(id, "key 599"));
+            awaitCompaction();
+            return isGone("key 599");
         });
+    }
+
+    /** Overwrites the fillers with more than a segment, and waits until each replica has removed their last values. */
+    private void awaitCompaction() throws InterruptedException {
+        String replaced = "round " + fillerRounds++ + ".";
+        for (int i = 0; i < 120; i++) {
+            write("filler " + i % 5, "round " + fillerRounds + ".");
+        }
+        producer.flush();
+        nodes.patience().await("the removal of " + replaced, () -> isGone(replaced));
+    }
+
+    private boolean isGone(String text) {
+        return Stream.of(1, 2, 3).noneMatch(id -> mentions(id, text));
     }
 
     private boolean mentions(int id, String key) {
