@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
@@ -24,8 +25,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.ottla.storage.segment.SegmentFileName;
-import io.ottla.storage.compaction.DirtyRange;
 
 /** Tests a log whose batches, index entries and rolls are written by another thread. */
 class BackgroundWriteTest {

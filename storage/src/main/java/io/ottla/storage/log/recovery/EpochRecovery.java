@@ -6,7 +6,6 @@ import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.Loggers;
-import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
@@ -26,7 +25,6 @@ final class EpochRecovery {
 
     private final Disk disk;
     private final Path file;
-    private final LogHealth health;
     private final FoundLog folder;
     private LeaderEpochCache epochs = new LeaderEpochCache();
 
@@ -47,8 +45,7 @@ final class EpochRecovery {
 
     private record FirstBatch(long baseOffset, int epochBefore) {}
 
-    EpochRecovery(Disk disk, FoundLog folder, LogHealth health) {
-        this.health = health;
+    EpochRecovery(Disk disk, FoundLog folder) {
         this.folder = folder;
         this.disk = disk;
         this.file = folder.request().folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
@@ -100,7 +97,7 @@ final class EpochRecovery {
                     first.baseOffset(),
                     file.getParent(),
                     latestEpoch());
-            health.noteDamage(first.baseOffset(), readUpTo);
+            folder.health().noteDamage(first.baseOffset(), readUpTo);
             epochs.truncateFromEnd(first.baseOffset());
         }
         first = null;

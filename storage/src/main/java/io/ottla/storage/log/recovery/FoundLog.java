@@ -3,14 +3,12 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.log.LogCondition;
-import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.segment.SegmentFileName;
-import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,11 +45,8 @@ record FoundLog(
         ListCheck check = new ListCheck(disk, request, expected, health, names);
         boolean isListed = check.list().isComplete();
         if (isListed) {
-            ListedFiles listed = new ListedFiles(disk, request, expected, check.list());
-            names = listed.arrange(names, marks.offset(Mark.REMOVED));
-            if (listed.hasCutEnd()) {
-                health.mark(LogTrust.SHORT);
-            }
+            names = new ListedFiles(disk, request, expected, health, check.list())
+                    .arrange(names, marks.offset(Mark.REMOVED));
         }
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder(), isListed).clear(names);
         return new FoundLog(request, ofReplica.isPresent(), expected, health, check, names, files, marks);
@@ -74,26 +69,6 @@ record FoundLog(
                 .map(SegmentFileName::baseOffset)
                 .sorted()
                 .toList();
-    }
-
-    /**
-     * Returns what is wrong with the offset or the leader epoch of a segment's last batch. With a number that is too high,
-     * the log would seem to be the best one of its partition.
-     *
-     * @param nextBaseOffset that of the next segment; 0 if there is none
-     * @param hasNewEpoch true if the batch is the log's only sign of its epoch
-     */
-    Optional<String> doubtLast(RecordBatch batch, long dueOffset, long nextBaseOffset, boolean hasNewEpoch) {
-        if (!hasOtherReplicas) {
-            return Optional.empty();
-        }
-        long knownEndOffset = Math.max(nextBaseOffset, Math.max(request.recoveryPoint(), expected.highWatermark()));
-        if (batch.baseOffset() > dueOffset && batch.nextOffset() > knownEndOffset) {
-            return Optional.of("it begins at offset " + batch.baseOffset() + ", but " + dueOffset + " was expected");
-        }
-        return hasNewEpoch && batch.partitionLeaderEpoch() > expected.leaderEpoch()
-                ? Optional.of("no leader has had its epoch " + batch.partitionLeaderEpoch())
-                : Optional.empty();
     }
 
     /** The end of the damage that an earlier run has found at this offset; 0 if there is none. */

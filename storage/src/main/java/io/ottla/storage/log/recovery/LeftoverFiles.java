@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 
 /**
@@ -143,7 +141,7 @@ final class LeftoverFiles {
     }
 
     private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, Set<String> deleted) throws IOException {
-        NavigableSet<Long> logs = new TreeSet<>();
+        Set<Long> logs = new HashSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
 
         List<SegmentFileName> kept = new ArrayList<>();
@@ -156,18 +154,12 @@ final class LeftoverFiles {
                 orphans.add(name);
             }
         }
-        orphans.stream().map(SegmentFileName::baseOffset).distinct().forEach(offset -> warnOfMissingLog(offset, logs));
-        return kept;
-    }
-
-    private void warnOfMissingLog(long baseOffset, NavigableSet<Long> logs) {
-        Path missing = folder.resolve(SegmentFileName.of(baseOffset, Kind.LOG));
-        Long next = logs.higher(baseOffset);
-        if (next != null && logs.lower(baseOffset) != null) {
-            // Retention and truncation delete segments only at the ends of the log, so a gap within it means a loss.
-            LOG.warn("{} is missing, so the records from offset {} to {} are lost", missing, baseOffset, next - 1);
-        } else {
-            LOG.warn("Deleted the index files of {}, which does not exist", missing);
+        for (long baseOffset :
+                orphans.stream().map(SegmentFileName::baseOffset).distinct().toList()) {
+            LOG.warn(
+                    "{} is missing: only its index files are left",
+                    folder.resolve(SegmentFileName.of(baseOffset, Kind.LOG)));
         }
+        return kept;
     }
 }

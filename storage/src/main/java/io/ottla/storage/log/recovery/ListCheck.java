@@ -1,17 +1,13 @@
 package io.ottla.storage.log.recovery;
 
-import io.ottla.storage.checkpoint.SealedText;
-import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
-import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.SegmentList.Entry;
-import io.ottla.storage.log.state.SegmentListFile;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.FilePool;
@@ -19,7 +15,6 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -38,21 +33,15 @@ import org.slf4j.Logger;
 final class ListCheck {
     private static final Logger LOG = Loggers.of(LogRecovery.class);
 
-    /** The name of an empty file by which releases up to 1.2.0 have told the start of a log without a list. */
-    private static final String FORMER_MARK = "first-segment-";
-
     private final Disk disk;
     private final RecoveryRequest request;
     private final ExpectedLog expected;
     private final LogHealth health;
-    private final List<String> names;
     private final SegmentList list;
     private final NavigableMap<Long, Entry> listed;
 
-    /** The lines that the file stands for; none if it has to be written anew. */
+    /** The lines that the file stands for. */
     private List<String> storedLines;
-
-    private long storedBytes;
 
     /** Reads the list in a folder with these files. */
     ListCheck(Disk disk, RecoveryRequest request, ExpectedLog expected, LogHealth health, List<String> names)
@@ -61,15 +50,9 @@ final class ListCheck {
         this.request = request;
         this.expected = expected;
         this.health = health;
-        this.names = names;
-        Optional<ByteBuffer> content = names.contains(SegmentFileName.LIST)
-                ? AtomicFile.read(disk, request.folder().resolve(SegmentFileName.LIST))
-                : Optional.empty();
-        this.storedBytes = content.map(ByteBuffer::remaining).orElse(0);
-        SealedText.Series series = SealedText.parseSeries(content.orElse(ByteBuffer.allocate(0)));
-        this.list = SegmentList.of(series, disk, request.folder());
+        this.list = SegmentList.read(disk, request.folder(), names);
         this.listed = list.entries();
-        this.storedLines = series.isTorn() ? List.of() : list.lines();
+        this.storedLines = list.lines();
         if (!expected.has(Kept.SEGMENT_LIST)) {
             list.keepOnlyLost(names);
         }
@@ -88,11 +71,9 @@ final class ListCheck {
     OptionalLong findLostStart(long firstBaseOffset, List<SegmentFileName> orphans) throws IOException {
         boolean isKnown = expected.has(Kept.SEGMENT_LIST) && !listed.isEmpty();
         orphans.forEach(orphan -> listed.putIfAbsent(orphan.baseOffset(), Entry.LOST));
-        long listedOffset = listed.isEmpty() ? firstBaseOffset : listed.firstKey();
         // The stored start of a tiered log tells nothing of its first local segment.
-        if (!isKnown && expected.has(Kept.LOG_START) && !request.isTiered()) {
-            listedOffset = Math.min(listedOffset, Mark.FIRST_SEGMENT.offsetIn(names));
-        }
+        boolean usesStoredStart = !isKnown && expected.has(Kept.LOG_START) && !request.isTiered();
+        long listedOffset = usesStoredStart ? 0 : listed.isEmpty() ? firstBaseOffset : listed.firstKey();
         long startOffset = Math.max(request.logStartOffset(), listedOffset);
         if (startOffset >= firstBaseOffset) {
             return OptionalLong.empty();
@@ -192,31 +173,19 @@ final class ListCheck {
         }
     }
 
-    /** Stores the list for the open log, and deletes the files of earlier releases. Empty if the log has no list yet. */
-    Optional<SegmentList> finish(boolean hasOtherReplicas) throws IOException {
-        boolean isKept = hasOtherReplicas && (list.isComplete() || listed.size() > 1 || listed.firstKey() > 0);
-        if (isKept) {
-            list.noteComplete();
-            store();
+    /** Stores the list for the open log. Empty if the log has no list yet. */
+    Optional<SegmentList> finish() throws IOException {
+        if (!list.isComplete() && listed.size() == 1 && listed.firstKey() == 0) {
+            return Optional.empty();
         }
-        for (String name : names) {
-            boolean isFormer = name.startsWith(FORMER_MARK) || name.equals(SegmentList.FORMER_CHANGES);
-            if (isFormer || (!isKept && name.equals(SegmentFileName.LIST))) {
-                disk.delete(request.folder().resolve(name));
-                disk.forceDirectory(request.folder());
-            }
-        }
-        return isKept ? Optional.of(list) : Optional.empty();
-    }
-
-    /** The size of the list's file. */
-    long storedBytes() {
-        return storedBytes;
+        list.noteComplete();
+        store();
+        return Optional.of(list);
     }
 
     private void store() throws IOException {
-        if (!list.lines().equals(storedLines)) {
-            storedBytes = SegmentListFile.replace(disk, request.folder(), list, true);
+        if (!list.isStored() || !list.lines().equals(storedLines)) {
+            list.writeWhole(disk, request.folder(), true);
             storedLines = list.lines();
             disk.forceDirectory(request.folder());
         }

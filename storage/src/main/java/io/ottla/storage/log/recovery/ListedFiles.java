@@ -3,8 +3,10 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
+import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.SegmentList.Entry;
 import io.ottla.storage.segment.FilePool;
@@ -37,16 +39,17 @@ final class ListedFiles {
     private final Disk disk;
     private final RecoveryRequest request;
     private final ExpectedLog expected;
+    private final LogHealth health;
     private final SegmentList list;
     private final NavigableMap<Long, Entry> listed;
     private final NavigableSet<Long> live = new TreeSet<>();
     private boolean hasChanged;
-    private boolean hasCutEnd;
 
-    ListedFiles(Disk disk, RecoveryRequest request, ExpectedLog expected, SegmentList list) {
+    ListedFiles(Disk disk, RecoveryRequest request, ExpectedLog expected, LogHealth health, SegmentList list) {
         this.disk = disk;
         this.request = request;
         this.expected = expected;
+        this.health = health;
         this.list = list;
         this.listed = list.entries();
     }
@@ -78,11 +81,6 @@ final class ListedFiles {
         }
         disk.forceDirectory(request.folder());
         return disk.list(request.folder());
-    }
-
-    /** True if records after the listed ones were set aside. */
-    boolean hasCutEnd() {
-        return hasCutEnd;
     }
 
     private boolean belongsInLog(SegmentFileName name) throws IOException {
@@ -142,12 +140,12 @@ final class ListedFiles {
                 listed.put(lastOffset, Entry.ofSize((int) sizeOf(logAt(lastOffset))));
                 listed.put(baseOffset, Entry.GROWING);
                 lastOffset = baseOffset;
-            } else if (sizeOf(logAt(baseOffset)) == 0 || endsBeforeStart(baseOffset)) {
+            } else if (sizeOf(logAt(baseOffset)) == 0 || nextListed(baseOffset) <= request.logStartOffset()) {
                 delete(baseOffset);
             } else {
                 new CutRecords(disk, request.folder(), request.nowMs())
                         .setAside(baseOffset, "is not in the log's list of segments");
-                hasCutEnd |= baseOffset > lastOffset;
+                health.markAtMost(baseOffset > lastOffset ? LogTrust.SHORT : LogTrust.SURE);
                 hasChanged = true;
             }
         }
@@ -157,10 +155,6 @@ final class ListedFiles {
         return !request.cleanShutdown()
                 && lastOffset >= 0
                 && SegmentEnd.nextOffsetIn(new FilePool(disk, 1), request.folder(), logAt(lastOffset)) == baseOffset;
-    }
-
-    private boolean endsBeforeStart(long baseOffset) {
-        return nextListed(baseOffset) <= request.logStartOffset();
     }
 
     private long nextListed(long baseOffset) {

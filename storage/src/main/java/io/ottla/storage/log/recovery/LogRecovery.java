@@ -12,13 +12,11 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.Mark;
-import io.ottla.storage.log.state.ProducerAppends;
 import io.ottla.storage.log.state.RecoveredFiles;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.AbortedTransaction;
-import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentEnd;
@@ -83,10 +81,10 @@ public final class LogRecovery {
         this.folder = folder;
         this.health = folder.health();
         this.listCheck = folder.listCheck();
-        this.signs = new LossSigns(folder);
+        this.signs = new LossSigns(folder, request);
         this.files = FilePool.forProbes(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, folder, files);
-        this.epochs = new EpochRecovery(disk, folder, health);
+        this.epochs = new EpochRecovery(disk, folder);
         this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT), health);
         this.cut = new CutRecords(disk, request.folder(), request.nowMs());
     }
@@ -141,15 +139,23 @@ public final class LogRecovery {
                 listCheck.compare(segments, files);
             }
             request.droppedPages().writeAgain(disk, request, segments, logEndOffset);
-            Optional<SegmentList> list = listCheck.finish(folder.hasOtherReplicas());
-            deleteTracesOfLosses();
+            Optional<SegmentList> list = folder.hasOtherReplicas() ? listCheck.finish() : Optional.empty();
+            deleteTracesOfLosses(list.isPresent());
             return result(logEndOffset, list);
         } finally {
             segments.all().forEach(LogSegment::close);
         }
     }
 
-    private void deleteTracesOfLosses() throws IOException {
+    /** Also deletes a list that the log does not keep, and the files that releases up to 1.2.0 have had beside it. */
+    private void deleteTracesOfLosses(boolean keepsList) throws IOException {
+        for (String name : folder.names()) {
+            boolean isFormer = name.startsWith("first-segment-") || name.equals(SegmentFileName.LIST + "-changes");
+            if (isFormer || (!keepsList && name.equals(SegmentFileName.LIST))) {
+                disk.delete(request.folder().resolve(name));
+                disk.forceDirectory(request.folder());
+            }
+        }
         for (SegmentFileName orphan : folder.files().orphans()) {
             if (!segments.hasOneAt(orphan.baseOffset())) {
                 disk.delete(request.folder().resolve(orphan.toString()));
@@ -175,7 +181,14 @@ public final class LogRecovery {
             disk.forceDirectory(request.folder());
         }
         for (long baseOffset : baseOffsets) {
-            segments.add(inspection.open(baseOffset));
+            LogSegment segment = inspection.open(baseOffset);
+            if (segments.count() > 0 && inspection.isMergedInto(segments.active(), baseOffset)) {
+                segment.close();
+                cut.setAside(baseOffset, "compaction has merged into the segment before it");
+                delete(segment);
+            } else {
+                segments.add(segment);
+            }
         }
     }
 
@@ -192,7 +205,7 @@ public final class LogRecovery {
         for (int i = 0; i < segments.count(); i++) {
             LogSegment segment = segments.get(i);
             if (i > 0) {
-                warnOfGap(segments.get(i - 1), segment);
+                signs.checkGap(segments.get(i - 1), previousEnd.orElse(segment.baseOffset()), segment.baseOffset());
             }
             if (i < firstUnflushed && !inspection.isDefective(segment)) {
                 producers.noteGap();
@@ -219,7 +232,11 @@ public final class LogRecovery {
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
-                new Rebuild(last ? 0 : segments.get(index + 1).baseOffset()));
+                new RecoveredBatches(
+                        folder,
+                        epochs,
+                        producers,
+                        last ? 0 : segments.get(index + 1).baseOffset()));
         previousEnd = OptionalLong.of(end.nextOffset());
         if (end.bytesAfter() > 0) {
             settleEndOf(index, end, flushed);
@@ -233,54 +250,6 @@ public final class LogRecovery {
         }
         if (index == segments.count() - 1) {
             readEndOffset = OptionalLong.of(end.nextOffset());
-        }
-    }
-
-    /** Builds the epochs, the producers and the health from the batches of one segment. */
-    private final class Rebuild implements BatchVisitor {
-        /** 0 for the last segment. */
-        private final long nextBaseOffset;
-
-        Rebuild(long nextBaseOffset) {
-            this.nextBaseOffset = nextBaseOffset;
-        }
-
-        @Override
-        public void visit(LogSegment in, RecordBatch batch, int position) throws IOException {
-            epochs.note(batch);
-            producers.apply(in, batch, position);
-        }
-
-        @Override
-        public boolean doubts(RecordBatch header) {
-            return ProducerAppends.isNews(header, producers.producers());
-        }
-
-        @Override
-        public void passDamagedBatch(RecordBatch header) {
-            epochs.note(header);
-            producers.producers().advanceTo(header.nextOffset());
-            passDamage(header.baseOffset(), header.nextOffset());
-        }
-
-        @Override
-        public void passDamagedMarker(long producerId, long offset) {
-            producers.producers().applyDamagedMarker(producerId, offset);
-        }
-
-        @Override
-        public void passDamage(long fromOffset, long toOffset) {
-            health.noteDamage(fromOffset, toOffset);
-        }
-
-        @Override
-        public long knownDamageEnd(long offset) {
-            return folder.knownDamageEnd(offset);
-        }
-
-        @Override
-        public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
-            return folder.doubtLast(batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
         }
     }
 
@@ -348,32 +317,11 @@ public final class LogRecovery {
         }
     }
 
-    /**
-     * Warns of offsets that are missing between two segments. A power failure may have taken them. Or they were
-     * compacted, before the topic's cleanup policy changed. Like Kafka, Ottla keeps the later records, because they may
-     * have been acknowledged.
-     */
-    private void warnOfGap(LogSegment before, LogSegment segment) {
-        // When compaction empties a segment, it also empties the segment's time index. If the time index of an empty
-        // segment still has entries, the records were lost.
-        boolean emptied = before.sizeBytes() == 0 && before.timeEntries() > 0;
-        if (previousEnd.orElse(segment.baseOffset()) < segment.baseOffset()
-                && (emptied || !request.config().cleanup().compacts())) {
-            LOG.warn(
-                    "{} has no records from offset {} to {}, at the end of {}: they were compacted, or are lost",
-                    request.partition(),
-                    previousEnd.getAsLong(),
-                    segment.baseOffset() - 1,
-                    logFile(before));
-        }
-    }
-
     /** Finds the end of the log, and creates a segment if there is none to append to. */
     private long settleEnd() throws IOException {
         if (segments.count() > 0) {
             long logEndOffset = readEndOffset.orElseThrow();
             if (logEndOffset >= request.logStartOffset()) {
-                signs.checkRecoveryPoint(logEndOffset, logFile(segments.active()));
                 return logEndOffset;
             }
             LOG.warn(
@@ -385,6 +333,7 @@ public final class LogRecovery {
             epochs.clear();
             producers.noteGap();
         }
+        health.mark(LogTrust.SHORT);
         addEmptySegment(request.logStartOffset());
         return request.logStartOffset();
     }
@@ -472,7 +421,6 @@ public final class LogRecovery {
                 folder.files().cutFiles(),
                 !repaired && !epochs.haveChanged() && producers.areStored(segments),
                 list,
-                list.isPresent() ? listCheck.storedBytes() : 0,
                 MarkRecovery.recover(disk, folder, logEndOffset),
                 request.nowMs());
         LogCheckpoint checkpoint =

@@ -6,8 +6,9 @@ import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.Segments;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
-import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
 
@@ -15,12 +16,40 @@ import org.slf4j.Logger;
  * Finds the losses that a list of segments cannot show: those in the growing segment, and those of a log without other
  * replicas. Checkpoints, snapshots and the marks of the journal tell of them.
  */
-record LossSigns(FoundLog found) {
+record LossSigns(FoundLog found, RecoveryRequest request) {
     private static final Logger LOG = Loggers.of(LogRecovery.class);
 
-    /** Comes before the segments are read. */
+    /** Kafka leaves most logs out of its checkpoint of start offsets. The first epoch then tells the start. */
     void checkStart(Segments segments, List<EpochEntry> epochs) {
-        RecoveryRequest request = found.request();
+        // After a kill, retention may have deleted segments since the log's start was last stored.
+        if (request.cleanShutdown() && segments.count() > 0 && !epochs.isEmpty() && !request.isTiered()) {
+            long startOffset =
+                    Math.max(request.logStartOffset(), epochs.getFirst().startOffset());
+            warnOfLoss(startOffset, segments.first().baseOffset());
+        }
+    }
+
+    /**
+     * Warns of offsets that are missing between two segments. A power failure may have taken them. Or they were
+     * compacted, before the topic's cleanup policy changed. Like Kafka, Ottla keeps the later records, because they may
+     * have been acknowledged.
+     */
+    void checkGap(LogSegment before, long fromOffset, long toOffset) {
+        // When compaction empties a segment, it also empties the segment's time index. If the time index of an empty
+        // segment still has entries, the records were lost.
+        boolean emptied = before.sizeBytes() == 0 && before.timeEntries() > 0;
+        if (fromOffset < toOffset && (emptied || !request.config().cleanup().compacts())) {
+            LOG.warn(
+                    "{} has no records from offset {} to {}, at the end of {}: they were compacted, or are lost",
+                    request.partition(),
+                    fromOffset,
+                    toOffset - 1,
+                    request.folder().resolve(SegmentFileName.of(before.baseOffset(), Kind.LOG)));
+        }
+    }
+
+    void checkEnd(long logEndOffset) {
+        warnOfLoss(logEndOffset, request.recoveryPoint());
         boolean hasLostCache = !request.cleanShutdown() && !found.expected().has(Kept.ALL_WRITES);
         if (hasLostCache && !JournalMark.in(request.folder(), found.names()).isEmpty()) {
             found.health().markAtMost(LogTrust.UNSURE);
@@ -28,44 +57,7 @@ record LossSigns(FoundLog found) {
                     "{} may lack flushed records: the journal of its data folder was damaged or missing",
                     request.folder());
         }
-        // Kafka leaves most logs out of its checkpoint of start offsets. The first epoch then tells the start.
-        long startOffset = Math.max(
-                request.logStartOffset(),
-                epochs.isEmpty() ? 0 : epochs.getFirst().startOffset());
-        if (segments.count() == 0) {
-            found.health().mark(LogTrust.SHORT);
-            warnOfMissing(startOffset, request.recoveryPoint());
-        } else if (request.cleanShutdown() && !epochs.isEmpty() && !request.isTiered()) {
-            // After a kill, retention may have deleted segments since the log's start was last stored.
-            warnOfMissing(startOffset, segments.first().baseOffset());
-        }
-    }
-
-    private void warnOfMissing(long fromOffset, long toOffset) {
-        if (fromOffset < toOffset) {
-            LOG.warn(
-                    "{} has lost the records from offset {} to {}: their segments are missing from {}",
-                    found.request().partition(),
-                    fromOffset,
-                    toOffset - 1,
-                    found.request().folder());
-        }
-    }
-
-    void checkRecoveryPoint(long logEndOffset, Path lastSegment) {
-        if (logEndOffset < found.request().recoveryPoint()) {
-            LOG.warn(
-                    "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",
-                    found.request().partition(),
-                    logEndOffset,
-                    found.request().recoveryPoint(),
-                    lastSegment);
-        }
-    }
-
-    void checkEnd(long logEndOffset) {
-        if (logEndOffset
-                < Math.max(found.expected().highWatermark(), found.request().flushedEndOffset())) {
+        if (logEndOffset < Math.max(found.expected().highWatermark(), request.flushedEndOffset())) {
             found.health().mark(LogTrust.SHORT);
         } else if (found.baseOffsets(Kind.PRODUCER_SNAPSHOT).stream().anyMatch(offset -> offset > logEndOffset)) {
             found.health().markAtMost(LogTrust.UNSURE);
@@ -76,6 +68,17 @@ record LossSigns(FoundLog found) {
     void checkPast(long logStartOffset, long localStartOffset, List<Long> snapshots) {
         if (logStartOffset < localStartOffset && !snapshots.contains(localStartOffset)) {
             found.health().noteDamage(localStartOffset, localStartOffset + 1);
+        }
+    }
+
+    private void warnOfLoss(long fromOffset, long toOffset) {
+        if (fromOffset < toOffset) {
+            LOG.warn(
+                    "{} has lost the records from offset {} to {}: they are missing from {}",
+                    request.partition(),
+                    fromOffset,
+                    toOffset - 1,
+                    request.folder());
         }
     }
 }

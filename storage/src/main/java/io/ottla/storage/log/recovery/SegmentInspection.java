@@ -13,10 +13,12 @@ import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,6 +77,25 @@ final class SegmentInspection {
         }
         segment.transactionIndexDefect().ifPresent(defect -> note(baseOffset, defect));
         return segment;
+    }
+
+    /**
+     * Finds an old segment that a copy has brought back into a log without a complete list. The merged segment would
+     * count as damaged from there on. One flipped offset must not pass for such an overlap, so the time index or a second
+     * batch has to confirm the last batch.
+     */
+    boolean isMergedInto(LogSegment earlier, long baseOffset) throws IOException {
+        if (list.isComplete()
+                || baseOffset >= request.checkpoint().cleanedOffset().orElse(0)) {
+            return false;
+        }
+        Optional<RecordBatch> last =
+                earlier.headerBefore(Long.MAX_VALUE).filter(batch -> batch.lastOffset() >= baseOffset);
+        return last.isPresent()
+                && (earlier.maxTimestampOffset() >= baseOffset
+                        || earlier.headerBefore(last.get().baseOffset())
+                                .filter(batch -> batch.lastOffset() >= baseOffset)
+                                .isPresent());
     }
 
     private int entries(long baseOffset, Kind kind, int entrySize) throws IOException {

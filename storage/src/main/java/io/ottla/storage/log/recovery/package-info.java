@@ -8,6 +8,7 @@
  *                         │    ├─ ListedFiles                  makes them those of the list of segments
  *                         │    └─ LeftoverFiles                clears away interrupted deletions and swaps
  *                         ├─ SegmentInspection                 which indexes have to be rebuilt
+ *                         ├─ RecoveredBatches                  passes the batches that are read to the next two
  *                         ├─ EpochRecovery, ProducerRecovery   leader epochs and producers
  *                         ├─ ListCheck                         the listed records that are missing
  *                         └─ LossSigns                         the losses that checkpoints and other files tell of

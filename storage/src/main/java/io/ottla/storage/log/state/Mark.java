@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 public enum Mark {
     /** The start of a tiered log. After a kill, the checkpoint may have an earlier one, and the bucket would seem to lack records. */
     LOG_START("log-start", 1, false),
-    /** The first segment, as releases up to 1.2.0 have marked it. */
-    FIRST_SEGMENT("first-segment", 1, true),
     /** The {@code GapSource}. */
     GAP_SOURCE("gap-source", 2, true),
     /** The removed offset of the {@code CompactionMarks}. */
@@ -44,11 +42,6 @@ public enum Mark {
                 .map(numbers -> Stream.of(numbers.split("-")).map(Long::valueOf).toList())
                 .sorted(Comparator.comparingLong(numbers -> isHighestSafe ? -numbers.getFirst() : numbers.getFirst()))
                 .toList();
-    }
-
-    /** The first number of this mark in a folder with these files; 0 without the mark. */
-    public long offsetIn(List<String> names) {
-        return in(names).stream().map(List::getFirst).findFirst().orElse(0L);
     }
 
     String fileName(List<Long> numbers) {

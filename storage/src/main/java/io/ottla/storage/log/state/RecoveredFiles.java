@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
  * @param list empty if the log has no list of segments yet
- * @param listBytes the size of the list's file
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -25,7 +24,6 @@ public record RecoveredFiles(
         List<CutFile> cutFiles,
         boolean unchanged,
         Optional<SegmentList> list,
-        long listBytes,
         StoredMarks marks,
         long recoveredMs) {
 
@@ -34,6 +32,6 @@ public record RecoveredFiles(
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, list, listBytes, marks, recoveredMs);
+        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, list, marks, recoveredMs);
     }
 }

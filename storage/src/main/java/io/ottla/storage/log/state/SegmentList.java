@@ -3,17 +3,19 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.checkpoint.SealedText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * The segments that a replica's log must have. A listed segment without its file is lost, and a file that the list does
@@ -29,16 +31,20 @@ import java.util.zip.CRC32C;
  *   1000 0             the last segment, which still grows; its checksum holds only after a clean stop
  *   0 699 removed      takes the segments with these base offsets off the list
  * </pre>
+ *
+ * <p>Each change is appended, and the file is written anew when most of its lines are obsolete. For one thread at a time.
  */
 public final class SegmentList {
-    /** Where release 1.2.0 has kept the lines of a long list while it ran. */
-    public static final String FORMER_CHANGES = SegmentFileName.LIST + "-changes";
-
-    static final String COMPLETE = "-2 0 aborted";
+    private static final String COMPLETE = "-2 0 aborted";
+    private static final int SLACK_BYTES = 64 * 1024;
+    private static final int BYTES_PER_SEGMENT_MAX = 256;
 
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
     private final NavigableMap<Long, Integer> abortedChecksums = new TreeMap<>();
     private boolean isComplete;
+
+    /** 0 if the file is missing or torn, so that the next write must be the whole list. */
+    private long fileBytes;
 
     /** @param endOffset tells two versions of a compacted segment apart if they have the same size */
     public record Entry(int sizeBytes, long endOffset) {
@@ -71,28 +77,20 @@ public final class SegmentList {
         }
     }
 
-    /** The list in the content of its file. The list is empty if the content is damaged. */
-    public static SegmentList of(SealedText.Series content, Disk disk, Path folder) throws IOException {
+    /** Reads the list in a folder with these files. The list is empty if its file is missing or damaged. */
+    public static SegmentList read(Disk disk, Path folder, List<String> names) throws IOException {
         SegmentList list = new SegmentList();
-        for (String line : content.lines()) {
-            if (line.startsWith("-1 ")) {
-                list.apply(formerChanges(line.split(" ", -1), disk, folder));
-            } else {
-                list.apply(List.of(line));
-            }
+        if (names.contains(SegmentFileName.LIST)) {
+            ByteBuffer content =
+                    AtomicFile.read(disk, folder.resolve(SegmentFileName.LIST)).orElse(ByteBuffer.allocate(0));
+            SealedText.Series series = SealedText.parseSeries(content.duplicate());
+            // A line for the offset -1 is one by which release 1.2.0 has pointed to another file.
+            list.apply(series.lines().stream()
+                    .filter(line -> !line.startsWith("-1 "))
+                    .toList());
+            list.fileBytes = series.isTorn() ? 0 : content.remaining();
         }
         return list;
-    }
-
-    /** Follows the line {@code -1 checksum length aborted}. */
-    private static List<String> formerChanges(String[] reference, Disk disk, Path folder) throws IOException {
-        ByteBuffer text = AtomicFile.read(disk, folder.resolve(FORMER_CHANGES)).orElse(ByteBuffer.allocate(0));
-        text.limit(Math.min(text.limit(), Integer.parseInt(reference[2])));
-        CRC32C found = new CRC32C();
-        found.update(text.duplicate());
-        return (int) found.getValue() == Integer.parseInt(reference[1])
-                ? StandardCharsets.UTF_8.decode(text).toString().lines().toList()
-                : List.of();
     }
 
     void apply(List<String> lines) {
@@ -173,5 +171,73 @@ public final class SegmentList {
         abortedChecksums.compute(
                 segment.baseOffset(),
                 (same, before) -> segment.abortedEntries() > 0 ? segment.abortedChecksum() : null);
+    }
+
+    // The file.
+
+    /** False if the file is missing or torn. */
+    public boolean isStored() {
+        return fileBytes > 0;
+    }
+
+    /** Applies the lines, and appends them to the file. */
+    void change(List<String> lines, Disk disk, Path folder, boolean forces) throws IOException {
+        apply(lines);
+        long position = fileBytes;
+        fileBytes = 0;
+        if (position > 0 && position <= SLACK_BYTES + (long) BYTES_PER_SEGMENT_MAX * entries.size()) {
+            try (DiskFile file = disk.open(folder.resolve(SegmentFileName.LIST), Disk.Mode.WRITE)) {
+                fileBytes = write(file, position, lines, forces);
+                return;
+            } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+                // The whole list is usually shorter than the file.
+            }
+        }
+        writeWhole(disk, folder, forces);
+    }
+
+    /**
+     * Replaces the file in one step, or else uses the room of the old file. If a shortage prevents that too, the file is
+     * deleted, since a wrong list is worse than none. The caller forces the folder.
+     */
+    public void writeWhole(Disk disk, Path folder, boolean forces) throws IOException {
+        Path path = folder.resolve(SegmentFileName.LIST);
+        Path next = folder.resolve(SegmentFileName.LIST + ".tmp");
+        fileBytes = 0;
+        try {
+            long written = overwrite(disk, next, Disk.Mode.CREATE, forces);
+            disk.rename(next, path);
+            fileBytes = written;
+            return;
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            disk.delete(next);
+        }
+        try {
+            fileBytes = overwrite(disk, path, Disk.Mode.WRITE, true);
+        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
+            disk.delete(path);
+        }
+    }
+
+    private long overwrite(Disk disk, Path path, Disk.Mode mode, boolean forces) throws IOException {
+        try (DiskFile file = disk.open(path, mode)) {
+            long sizeBytes = write(file, 0, lines(), false);
+            file.truncate(sizeBytes);
+            return write(file, sizeBytes, List.of(), forces);
+        }
+    }
+
+    /** Returns the position after the lines. */
+    private static long write(DiskFile file, long position, List<String> lines, boolean forces) throws IOException {
+        long end = position;
+        if (!lines.isEmpty()) {
+            ByteBuffer text = SealedText.format(lines);
+            end += text.remaining();
+            file.write(position, text);
+        }
+        if (forces) {
+            Fsync.once(file);
+        }
+        return end;
     }
 }

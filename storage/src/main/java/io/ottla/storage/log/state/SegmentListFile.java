@@ -1,20 +1,12 @@
 package io.ottla.storage.log.state;
 
 import io.ottla.storage.Invariant;
-import io.ottla.storage.checkpoint.SealedText;
-import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
-import io.ottla.storage.disk.Fsync;
-import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.state.SegmentList.Entry;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,21 +23,12 @@ import java.util.List;
  *   swap         before the old files are renamed  the same, and before a compaction or a repair ends
  *   truncation   before the files are renamed      at once
  * </pre>
- *
- * <p>The file is written anew when most of its lines are obsolete, and at a clean stop, so that earlier releases can
- * read it. If a shortage prevents that too, the file is deleted, since a wrong list is worse than none.
  */
 public final class SegmentListFile {
-    private static final int SLACK_BYTES = 64 * 1024;
-    private static final int BYTES_PER_SEGMENT_MAX = 256;
-
     private final LogState log;
 
     /** Null while the log needs none. */
     private SegmentList list;
-
-    /** 0 if the next write must be the whole list. */
-    private long sizeBytes;
 
     private boolean isUnforced;
 
@@ -55,7 +38,6 @@ public final class SegmentListFile {
     SegmentListFile(LogState log, RecoveredFiles found) {
         this.log = log;
         this.list = found.list().orElse(null);
-        this.sizeBytes = found.listBytes();
         this.isUnforced = list != null && !found.unchanged();
     }
 
@@ -75,7 +57,9 @@ public final class SegmentListFile {
 
     /** The lines that let the list end as the log does, with this entry for the active segment. */
     private List<String> linesOfEnd(Entry ofActive) {
-        int first = list.entries().isEmpty() ? 0 : Math.max(0, log.segments.floor(list.entries().lastKey()));
+        int first = list.entries().isEmpty()
+                ? 0
+                : Math.max(0, log.segments.floor(list.entries().lastKey()));
         List<String> lines = new ArrayList<>();
         lines.add(SegmentList.removal(log.segments.get(first).baseOffset(), Long.MAX_VALUE));
         for (LogSegment segment : log.segments.view().subList(first, log.segments.count())) {
@@ -92,8 +76,7 @@ public final class SegmentListFile {
         }
         if (log.segments.count() == 0) {
             list = null;
-            sizeBytes = 0;
-            log.environment.disk().delete(path());
+            log.environment.disk().delete(log.folder.resolve(SegmentFileName.LIST));
         } else if (list.entries().firstKey() == log.segments.first().baseOffset() && endsElsewhere()) {
             change(linesOfEnd(Entry.GROWING), true);
         } else {
@@ -133,7 +116,7 @@ public final class SegmentListFile {
         if (!isNeeded || !isKept()) {
             return;
         }
-        if (sizeBytes == 0 || endsElsewhere()) {
+        if (!list.isStored() || endsElsewhere()) {
             append(linesOfEnd(Entry.GROWING));
             log.noteNamesChanged();
         }
@@ -144,7 +127,7 @@ public final class SegmentListFile {
                 log.segments.count());
     }
 
-    /** Leaves the list in one piece, with the checksum of the last segment's transaction index. */
+    /** Leaves the list in one piece, which earlier releases can read, with the checksum of the last transaction index. */
     public void atClose() throws IOException {
         if (!isKept()) {
             return;
@@ -156,8 +139,9 @@ public final class SegmentListFile {
                 list.entries().put(segment.baseOffset(), Entry.ofSize(segment.sizeBytes()));
             }
         }
-        sizeBytes = 0;
-        append(linesOfEnd(Entry.GROWING));
+        list.apply(linesOfEnd(Entry.GROWING));
+        list.writeWhole(log.environment.disk(), log.folder, false);
+        isUnforced = true;
     }
 
     /** Returns true if the next flush must force the file. */
@@ -193,73 +177,8 @@ public final class SegmentListFile {
         isUnforced = true;
     }
 
-    // The rest may run on another thread.
-
-    private Path path() {
-        return log.folder.resolve(SegmentFileName.LIST);
-    }
-
+    /** May run on another thread. */
     private void change(List<String> lines, boolean forces) throws IOException {
-        Disk disk = log.environment.disk();
-        list.apply(lines);
-        long sizeBytesMax =
-                SLACK_BYTES + (long) BYTES_PER_SEGMENT_MAX * list.entries().size();
-        long position = sizeBytes;
-        sizeBytes = 0;
-        if (position > 0 && position <= sizeBytesMax) {
-            try (DiskFile file = disk.open(path(), Disk.Mode.WRITE)) {
-                sizeBytes = write(file, position, lines, forces);
-                return;
-            } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-                // The whole list is usually shorter than the file.
-            }
-        }
-        sizeBytes = replace(disk, log.folder, list, forces);
-    }
-
-    /**
-     * Replaces the file in one step, or else uses the room of the old file. The caller forces the folder.
-     *
-     * @return the file's size; 0 if a shortage has left no file
-     */
-    public static long replace(Disk disk, Path folder, SegmentList list, boolean forces) throws IOException {
-        Path path = folder.resolve(SegmentFileName.LIST);
-        Path next = folder.resolve(SegmentFileName.LIST + ".tmp");
-        try {
-            long sizeBytes = overwrite(disk, next, Disk.Mode.CREATE, list, forces);
-            disk.rename(next, path);
-            return sizeBytes;
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(next);
-        }
-        try {
-            return overwrite(disk, path, Disk.Mode.WRITE, list, true);
-        } catch (ShortageException | NoSuchFileException fullOrDeleted) {
-            disk.delete(path);
-            return 0;
-        }
-    }
-
-    private static long overwrite(Disk disk, Path path, Disk.Mode mode, SegmentList list, boolean forces)
-            throws IOException {
-        try (DiskFile file = disk.open(path, mode)) {
-            long sizeBytes = write(file, 0, list.lines(), false);
-            file.truncate(sizeBytes);
-            return write(file, sizeBytes, List.of(), forces);
-        }
-    }
-
-    /** Returns the position after the lines. */
-    private static long write(DiskFile file, long position, List<String> lines, boolean forces) throws IOException {
-        long end = position;
-        if (!lines.isEmpty()) {
-            ByteBuffer text = SealedText.format(lines);
-            end += text.remaining();
-            file.write(position, text);
-        }
-        if (forces) {
-            Fsync.once(file);
-        }
-        return end;
+        list.change(lines, log.environment.disk(), log.folder, forces);
     }
 }

@@ -47,11 +47,10 @@ public final class Ledgers {
     private final Set<LogDir> unwritable = new HashSet<>();
     private final Set<LogDir> witnessed = new HashSet<>();
     private final List<Waiting> waiting = new ArrayList<>();
+    private final Set<Long> dueDelaysMs = new HashSet<>();
 
     private Uuid previousRun = Uuid.ZERO;
     private Uuid run = Uuid.ZERO;
-    private boolean isWriteQueued;
-    private boolean isWriteDue;
     private boolean isClosed;
 
     // Other threads read these.
@@ -126,11 +125,7 @@ public final class Ledgers {
             unsound.put(log, condition);
         }
         outdated.addAll(dirs.online());
-        if (condition.damage().equals(before.damage())) {
-            writeLater();
-        } else {
-            writeNext();
-        }
+        writeAfter(condition.damage().equals(before.damage()) ? DELAY_MS : 0);
     }
 
     /** Marks a new log, before its shard gets it. If the partition is new as well, the replica is in sync at once. */
@@ -154,25 +149,14 @@ public final class Ledgers {
             return;
         }
         waiting.add(new Waiting(partition, stored));
-        writeNext();
+        writeAfter(0);
     }
 
-    /** Writes after the tasks that are queued already, so that they share the write. */
-    private void writeNext() {
-        if (!isWriteQueued) {
-            isWriteQueued = true;
-            keeper.later(0, () -> {
-                isWriteQueued = false;
-                writeAll();
-            });
-        }
-    }
-
-    private void writeLater() {
-        if (!isWriteDue) {
-            isWriteDue = true;
-            keeper.later(DELAY_MS, () -> {
-                isWriteDue = false;
+    /** Even without a delay, the write comes after the tasks that are queued already, so that they share it. */
+    private void writeAfter(long delayMs) {
+        if (dueDelaysMs.add(delayMs)) {
+            keeper.later(delayMs, () -> {
+                dueDelaysMs.remove(delayMs);
                 writeAll();
             });
         }
@@ -187,7 +171,7 @@ public final class Ledgers {
         shortLogs = count(LogTrust.SHORT);
         for (LogDir dir : dirs.online()) {
             if (outdated.contains(dir) && !write(dir, false)) {
-                writeLater();
+                writeAfter(DELAY_MS);
             }
         }
         List<Waiting> all = List.copyOf(waiting);

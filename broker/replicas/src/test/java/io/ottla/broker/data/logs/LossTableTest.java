@@ -50,9 +50,8 @@ class LossTableTest {
     private static final Map<String, Pattern> WARNINGS = Map.of(
             "copies", Pattern.compile("from offset (\\d+) to (\\d+): a segment in .* from another replica"),
             "journal", Pattern.compile("(t)-(0) may lack flushed records"),
-            "gone", Pattern.compile("from offset (\\d+) to (\\d+): their segments are missing"),
-            "gap", Pattern.compile("has no records from offset (\\d+) to (\\d+)"),
-            "ends", Pattern.compile("ends at offset (\\d+) but was flushed up to (\\d+)"));
+            "gone", Pattern.compile("from offset (\\d+) to (\\d+): they are missing"),
+            "gap", Pattern.compile("has no records from offset (\\d+) to (\\d+)"));
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -77,7 +76,7 @@ class LossTableTest {
         tiered: first snapshot       | tier, stop, trust NONE, lose 0, lose 2.snapshot       | 0-8 SURE [2 to 2]                             | 0-8 SURE
         all: flushed                 | lose 0, lose 2, lose 4, lose 6                        | 0-0 SHORT gone 0-7                            | 0-0 SURE gone 0-7
         all: unflushed               | flushed 0, trust NONE, lose 0, lose 2, lose 4, lose 6 | 0-0 SHORT                                     | 0-0 SURE
-        all: before the start        | start 9, flushed 10, committed 0, trust NONE          | 9-9 SHORT                                     | 9-9 SURE
+        all: before the start        | start 9, flushed 10, committed 0, trust NONE          | 9-9 SHORT gone 9-9                            | 9-9 SURE gone 9-9
         middle: by the list          | stop, lose 2                                          | 0-8 SURE [2 to 3] copies 2-3                  | 0-8 SURE
         middle: by index files       | stop, trust NONE, lose 2.log                          | 0-8 SURE [2 to 3] copies 2-3                  | 0-8 SURE
         middle: shorter than listed  | stop, shorten 2                                       | 0-8 SURE [3 to 3] copies 3-3                  | 0-8 SURE
@@ -86,7 +85,7 @@ class LossTableTest {
         end: torn batch              | flushed 6, tear 6                                     | 0-7 UNSURE                                    | 0-7 SURE
         end: by the index            | index, forget stop, flushed 6, shorten 6, lose 8      | 0-7 UNSURE                                    | 0-7 SURE
         end: by a snapshot           | stop, flushed 0, shorten 6                            | 0-7 UNSURE                                    | 0-7 SURE
-        end: by the recovery point   | committed 0, shorten 6                                | 0-7 SHORT ends 7-8                            | 0-7 SURE ends 7-8
+        end: by the recovery point   | committed 0, shorten 6                                | 0-7 SHORT gone 7-7                            | 0-7 SURE gone 7-7
         end: by the high watermark   | flushed 6, committed 8, shorten 6                     | 0-7 SHORT                                     | 0-7 SURE
         end: by the list             | flushed 6, lose 6                                     | 0-6 SHORT                                     | 0-6 SURE
         end: by a lost journal       | flushed 6, shorten 6, create journaled-6-1f           | 0-7 UNSURE journal t-0                        | 0-7 SURE journal t-0
