@@ -3,16 +3,23 @@ package io.ottla.controller.decide;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.io.Uuid;
+import java.util.Set;
 
 /** A change of a broker, as its partitions see it. The image does not show the change yet. */
 sealed interface BrokerEvent {
     int brokerId();
 
+    /** Tells if the event may change this partition, which is one of the broker's. */
     boolean concerns(PartitionRegistration partition);
 
     /** True if the broker's replicas may lead afterwards. Otherwise they leave the in-sync replicas. */
     default boolean mayLead() {
         return false;
+    }
+
+    /** Tells if the event takes this broker out of the in-sync replicas. */
+    default boolean removes(int id) {
+        return id == brokerId() && !mayLead();
     }
 
     /** The replicas that may have lost committed records. */
@@ -36,8 +43,15 @@ sealed interface BrokerEvent {
     /**
      * The broker must stop leading, and keeps its records. Partitions without a leader stay as they are, so that the
      * broker may lead them when it returns.
+     *
+     * @param alsoLost other brokers that go in the same moment. They leave this broker's partitions in the same records
      */
-    record Goes(int brokerId) implements BrokerEvent {
+    record Goes(int brokerId, Set<Integer> alsoLost) implements BrokerEvent {
+        @Override
+        public boolean removes(int id) {
+            return id == brokerId || alsoLost.contains(id);
+        }
+
         @Override
         public boolean concerns(PartitionRegistration partition) {
             return partition.hasLeader() && partition.isr().contains(brokerId);

@@ -3,6 +3,7 @@ package io.ottla.controller.decide;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
  *   FENCED    -> UNFENCED              has read its registration, wants no fence, and reports no new failure
  *   FENCED    -> SHUTDOWN_NOW          wants to shut down
  *   UNFENCED  -> FENCED                wants only to be fenced; if it heals, another broker must be active
- *   UNFENCED  -> SHUTTING_DOWN         wants only to shut down, and leads partitions
+ *   UNFENCED  -> SHUTTING_DOWN         wants only to shut down, and leads partitions or has begun to hand them over
  *   UNFENCED  -> SHUTDOWN_NOW          wants only to shut down, and leads no partition
  *   UNFENCED  -> SHUTDOWN_NOW          wants to be fenced and to shut down
  *   SHUTTING_DOWN -> SHUTDOWN_NOW      leads no partition any more, and all other brokers know the new leaders
@@ -43,7 +44,7 @@ public record BrokerHeartbeat(
         List<Uuid> offlineLogDirs,
         Optional<List<Uuid>> cordonedLogDirs,
         Reach reach)
-        implements Command<BrokerHeartbeat.Reply> {
+        implements BrokerCommand<BrokerHeartbeat.Reply> {
 
     /**
      * @param caughtUp tells if the broker has read its own registration
@@ -88,6 +89,8 @@ public record BrokerHeartbeat(
             if (fenced) {
                 sessions.add(new SessionChange.Fenced(brokerId));
             }
+        } else if (next == State.UNFENCED && mayAwaitElections(input)) {
+            records.addAll(new PartitionUpdates(input).brokerComes(brokerId).records());
         }
         if (next == State.SHUTTING_DOWN) {
             sessions.add(new SessionChange.ShuttingDown(brokerId));
@@ -98,10 +101,65 @@ public record BrokerHeartbeat(
         sessions.add(new SessionChange.Missed(brokerId, missed, reach.answering()));
         if (records.isEmpty()) {
             // Other records may change the same partitions. The next heartbeat repeats the report.
-            records.addAll(Detours.around(brokerId, missed, input));
+            records.addAll(Detours.around(brokerId, missed, input, new PartitionUpdates(input)));
         }
         Reply reply = new Reply(caughtUp, fenced, next == State.SHUTTING_DOWN, next == State.SHUTDOWN_NOW);
         return new Decision.Accepted<>(records, false, reply, sessions, Optional.empty());
+    }
+
+    @Override
+    public List<VersionedRecord> decideAhead(List<TopicPartition> partitions, DecisionInput input) {
+        if (isLight(input)) {
+            return List.of();
+        }
+        NodesImage nodes = input.image().nodes();
+        BrokerRegistration broker = nodes.broker(brokerId);
+        State current = current(broker, input);
+        State next = next(
+                current,
+                metadataOffset >= input.sessions().registeredAt(brokerId).orElseThrow(),
+                input);
+        PartitionUpdates updates = new PartitionUpdates(input, partitions);
+        if (next != current) {
+            return switch (next) {
+                case FENCED, SHUTDOWN_NOW -> updates.brokerGoes(brokerId).records();
+                case UNFENCED -> Fencing.unfence(broker, updates);
+                case SHUTTING_DOWN -> Fencing.shutDown(broker, updates);
+            };
+        }
+        if (next != State.UNFENCED || reportsFailures(input)) {
+            return List.of();
+        }
+        return mayAwaitElections(input)
+                ? updates.brokerComes(brokerId).records()
+                : Detours.around(brokerId, activeUnreached(nodes), input, updates);
+    }
+
+    @Override
+    public boolean isLight(DecisionInput input) {
+        OptionalLong registeredAt = input.sessions().registeredAt(brokerId);
+        NodesImage nodes = input.image().nodes();
+        BrokerRegistration broker = nodes.broker(brokerId);
+        if (registeredAt.isEmpty() || broker == null || broker.epoch() != brokerEpoch) {
+            return true;
+        }
+        State current = current(broker, input);
+        return next(current, metadataOffset >= registeredAt.getAsLong(), input) == current
+                && !reportsFailures(input)
+                && !(current == State.UNFENCED && mayAwaitElections(input))
+                && !(input.sessions().isDetourDue(brokerId) && Detours.isDue(brokerId, activeUnreached(nodes), input));
+    }
+
+    /**
+     * Tells if partitions without a leader may wait for this broker, although it is unfenced. That is so if the broker is
+     * back after it has lost partitions and before its fence, and between the steps that unfence it. A new controller
+     * cannot rule out either case.
+     */
+    private boolean mayAwaitElections(DecisionInput input) {
+        SessionView sessions = input.sessions();
+        return input.image().topics().counts().leaderless() > 0
+                && !(sessions.wasHeardUnfenced(brokerId) && sessions.isValid(brokerId, brokerEpoch, input.nowMs()))
+                && !reportsFailures(input);
     }
 
     /** Leaves out brokers that have stopped or restarted since the sender has tried them. */
@@ -132,7 +190,8 @@ public record BrokerHeartbeat(
             }
             case UNFENCED -> {
                 if (wantShutDown) {
-                    yield !wantFence && leads(input) ? State.SHUTTING_DOWN : State.SHUTDOWN_NOW;
+                    boolean hasBegun = input.image().nodes().broker(brokerId).inControlledShutdown();
+                    yield !wantFence && (hasBegun || leads(input)) ? State.SHUTTING_DOWN : State.SHUTDOWN_NOW;
                 }
                 yield wantFence && !mustStay(input.image().nodes()) ? State.FENCED : State.UNFENCED;
             }
@@ -164,8 +223,8 @@ public record BrokerHeartbeat(
         return switch (next) {
             case FENCED -> Fencing.fence(broker, input);
             case SHUTDOWN_NOW -> Fencing.stop(broker, input);
-            case UNFENCED -> Fencing.unfence(broker, input);
-            case SHUTTING_DOWN -> Fencing.shutDown(broker, input);
+            case UNFENCED -> Fencing.unfence(broker, new PartitionUpdates(input));
+            case SHUTTING_DOWN -> Fencing.shutDown(broker, new PartitionUpdates(input));
         };
     }
 

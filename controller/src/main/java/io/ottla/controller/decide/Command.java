@@ -14,6 +14,11 @@ public interface Command<R> {
     /** Returns the records to write and the reply, or an error. Must not change the controller's state. */
     Decision<R> decide(DecisionInput input);
 
+    /** True if the decision would visit no partitions. The command then overtakes others while the controller is busy. */
+    default boolean isLight(DecisionInput input) {
+        return false;
+    }
+
     /** The client that is charged for the metadata that this command adds; empty for a node's own commands. */
     default Optional<Sender.Source> sentBy() {
         return Optional.empty();

@@ -15,28 +15,30 @@ import java.util.stream.Collectors;
 final class Detours {
     private Detours() {}
 
+    /** Tells if {@link #around} has to look at the follower's partitions. */
+    static boolean isDue(int follower, Set<Integer> unreached, DecisionInput input) {
+        return !unreached.isEmpty()
+                && input.sessions().isDetourDue(follower)
+                && unreached.stream()
+                        .anyMatch(id -> input.image().topics().counts().ledBy(id) > 0);
+    }
+
     /** @param unreached the brokers that {@code follower} cannot reach */
-    static List<VersionedRecord> around(int follower, Set<Integer> unreached, DecisionInput input) {
-        ClusterImage image = input.image();
-        if (unreached.stream().allMatch(id -> image.topics().counts().ledBy(id) == 0)) {
+    static List<VersionedRecord> around(
+            int follower, Set<Integer> unreached, DecisionInput input, PartitionUpdates updates) {
+        if (!isDue(follower, unreached, input)) {
             return List.of();
         }
+        ClusterImage image = input.image();
         Set<Integer> active = image.nodes().allBrokers().stream()
                 .filter(BrokerRegistration::isActive)
                 .map(BrokerRegistration::id)
                 .collect(Collectors.toSet());
-        PartitionUpdates updates = new PartitionUpdates(input);
-        for (TopicImage topic : image.topics().all()) {
-            topic.partitions().forEach((id, partition) -> {
-                if (partition.replicas().contains(follower) && unreached.contains(partition.leader())) {
-                    change(
-                            topic,
-                            id,
-                            new LeaderReach(partition, input.sessions().links(), active, input.nowMs()),
-                            updates);
-                }
-            });
-        }
+        updates.forEachOn(follower, (topic, id, partition) -> {
+            if (partition.replicas().contains(follower) && unreached.contains(partition.leader())) {
+                change(topic, id, new LeaderReach(partition, input.sessions().links(), active, input.nowMs()), updates);
+            }
+        });
         return updates.records();
     }
 

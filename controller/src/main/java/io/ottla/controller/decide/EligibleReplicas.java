@@ -6,6 +6,7 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.record.metadata.ClearElrRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
@@ -35,12 +36,14 @@ final class EligibleReplicas {
         boolean isOfTopic = resource.type() == ConfigResource.Type.TOPIC;
         List<VersionedRecord> records = new ArrayList<>();
         records.add(new VersionedRecord(new ClearElrRecord().topicName(isOfTopic ? resource.name() : ALL_TOPICS), 0));
-        if (input.image().topics().counts().leaderless() > 0) {
-            for (TopicImage topic : input.image().topics().all()) {
-                if (!isOfTopic || topic.name().equals(resource.name())) {
-                    records.addAll(kept(topic, input.version()));
-                }
-            }
+        TopicsImage topics = input.image().topics();
+        if (topics.counts().leaderless() == 0) {
+            return records;
+        }
+        if (!isOfTopic) {
+            topics.all().forEach(topic -> records.addAll(kept(topic, input.version())));
+        } else if (topics.topic(resource.name()) != null) {
+            records.addAll(kept(topics.topic(resource.name()), input.version()));
         }
         return records;
     }

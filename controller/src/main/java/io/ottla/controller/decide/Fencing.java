@@ -16,8 +16,12 @@ final class Fencing {
 
     /** Lets other brokers lead the broker's partitions where possible, then fences the broker. */
     static List<VersionedRecord> fence(BrokerRegistration broker, DecisionInput input) {
-        List<VersionedRecord> records =
-                new PartitionUpdates(input).brokerGoes(broker.id()).records();
+        return fenceAfter(new PartitionUpdates(input).brokerGoes(broker.id()), broker);
+    }
+
+    /** Fences the broker after {@code updates}, which take it out of its partitions. */
+    static List<VersionedRecord> fenceAfter(PartitionUpdates updates, BrokerRegistration broker) {
+        List<VersionedRecord> records = updates.records();
         records.add(new VersionedRecord(change(broker).fenced(FENCE), 0));
         return records;
     }
@@ -31,20 +35,20 @@ final class Fencing {
     }
 
     /** Unfences the broker, then elects leaders for partitions that have none. */
-    static List<VersionedRecord> unfence(BrokerRegistration broker, DecisionInput input) {
+    static List<VersionedRecord> unfence(BrokerRegistration broker, PartitionUpdates updates) {
         List<VersionedRecord> records = new ArrayList<>();
         records.add(new VersionedRecord(change(broker).fenced(UNFENCE), 0));
-        records.addAll(new PartitionUpdates(input).brokerComes(broker.id()).records());
+        records.addAll(updates.brokerComes(broker.id()).records());
         return records;
     }
 
     /** Marks the broker as shutting down, then lets other brokers lead its partitions where possible. */
-    static List<VersionedRecord> shutDown(BrokerRegistration broker, DecisionInput input) {
+    static List<VersionedRecord> shutDown(BrokerRegistration broker, PartitionUpdates updates) {
         List<VersionedRecord> records = new ArrayList<>();
         if (!broker.inControlledShutdown()) {
             records.add(new VersionedRecord(change(broker).inControlledShutdown(IN_CONTROLLED_SHUTDOWN), 1));
         }
-        records.addAll(new PartitionUpdates(input).brokerGoes(broker.id()).records());
+        records.addAll(updates.brokerGoes(broker.id()).records());
         return records;
     }
 

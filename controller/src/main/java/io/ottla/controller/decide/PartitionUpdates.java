@@ -12,7 +12,9 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -37,7 +40,20 @@ public final class PartitionUpdates {
 
     private final List<VersionedRecord> records = new ArrayList<>();
 
+    /** The partitions to which an event of a broker is limited; empty for all of that broker. */
+    private final Optional<List<TopicPartition>> limit;
+
     public PartitionUpdates(DecisionInput input) {
+        this(input, Optional.empty());
+    }
+
+    /** For a {@link BrokerCommand.Step}: an event of the broker changes only these of its partitions. */
+    PartitionUpdates(DecisionInput input, List<TopicPartition> partitions) {
+        this(input, Optional.of(partitions));
+    }
+
+    private PartitionUpdates(DecisionInput input, Optional<List<TopicPartition>> limit) {
+        this.limit = limit;
         this.input = input;
         this.image = input.image();
         this.version = input.version();
@@ -48,12 +64,23 @@ public final class PartitionUpdates {
         return records;
     }
 
+    /** Visits the broker's partitions, within the limit. */
+    void forEachOn(int brokerId, TopicsImage.Visitor visitor) {
+        TopicsImage topics = image.topics();
+        topics.forEach(
+                limit.isPresent() ? limit.get() : topics.index().on(brokerId).all(), visitor);
+    }
+
     PartitionUpdates brokerComes(int brokerId) {
         return image.topics().counts().leaderless() == 0 ? this : after(new BrokerEvent.Comes(brokerId));
     }
 
     PartitionUpdates brokerGoes(int brokerId) {
-        return isNowhereInSync(brokerId) ? this : after(new BrokerEvent.Goes(brokerId));
+        return brokerGoes(brokerId, Set.of());
+    }
+
+    PartitionUpdates brokerGoes(int brokerId, Set<Integer> alsoLost) {
+        return isNowhereInSync(brokerId) ? this : after(new BrokerEvent.Goes(brokerId, alsoLost));
     }
 
     PartitionUpdates brokerIsRemoved(int brokerId) {
@@ -73,21 +100,27 @@ public final class PartitionUpdates {
     }
 
     private PartitionUpdates after(BrokerEvent event) {
-        IntPredicate active =
-                id -> id == event.brokerId() ? event.mayLead() : image.nodes().isActive(id);
-        for (TopicImage topic : image.topics().all()) {
-            topic.partitions().forEach((id, partition) -> {
-                if (event.concerns(partition)) {
-                    PartitionChange.Target target = PartitionChange.Target.of(partition);
-                    LeaderChoice choice = choice(electionOf(topic), active, partition, target);
-                    ReplicaList isr =
-                            event.mayLead() ? partition.isr() : partition.isr().without(event.brokerId());
-                    ReplicaList wanted = partition.hasLeader() ? isr : present(isr, choice.acceptable());
-                    add(topic, id, target.with(wanted), event.doubted(), choice);
-                }
-            });
-        }
+        IntPredicate active = id -> id == event.brokerId()
+                ? event.mayLead()
+                : !event.removes(id) && image.nodes().isActive(id);
+        forEachOn(event.brokerId(), (topic, id, partition) -> {
+            if (event.concerns(partition)) {
+                PartitionChange.Target target = PartitionChange.Target.of(partition);
+                LeaderChoice choice = choice(electionOf(topic), active, partition, target);
+                ReplicaList isr = isrAfter(event, partition);
+                ReplicaList wanted = partition.hasLeader() ? isr : present(isr, choice.acceptable());
+                add(topic, id, target.with(wanted), event.doubted(), choice);
+            }
+        });
         return this;
+    }
+
+    /** Without eligible leader replicas, the leader stays if several in-sync replicas go together and none is left. */
+    private ReplicaList isrAfter(BrokerEvent event, PartitionRegistration partition) {
+        ReplicaList left = partition.isr().filter(id -> !event.removes(id));
+        return left.isEmpty() && partition.isr().size() > 1 && !image.features().hasEligibleLeaderReplicas()
+                ? ReplicaList.of(partition.leader())
+                : left;
     }
 
     /**
@@ -95,16 +128,14 @@ public final class PartitionUpdates {
      * asked to add this replica before it knew of the failure. The controller then refuses that proposal.
      */
     PartitionUpdates endProposalsFor(int brokerId, List<Uuid> failed) {
-        for (TopicImage topic : image.topics().all()) {
-            topic.partitions().forEach((id, partition) -> {
-                if (partition.hasLeader()
-                        && partition.replicas().contains(brokerId)
-                        && !partition.isr().contains(brokerId)
-                        && failed.contains(partition.directoryOf(brokerId))) {
-                    raiseEpoch(topic, id);
-                }
-            });
-        }
+        forEachOn(brokerId, (topic, id, partition) -> {
+            if (partition.hasLeader()
+                    && partition.replicas().contains(brokerId)
+                    && !partition.isr().contains(brokerId)
+                    && failed.contains(partition.directoryOf(brokerId))) {
+                raiseEpoch(topic, id);
+            }
+        });
         return this;
     }
 
@@ -115,7 +146,11 @@ public final class PartitionUpdates {
     public boolean elect(TopicImage topic, int partitionId, Election election) {
         PartitionRegistration partition = topic.partition(partitionId);
         PartitionChange.Target target = PartitionChange.Target.of(partition);
-        LeaderChoice choice = choice(election, image.nodes()::isActive, partition, target);
+        // A partition without a leader may wait for a lost broker that is not fenced yet.
+        boolean skipsOverdue = election == Election.PREFERRED && !partition.hasLeader();
+        IntPredicate active = id ->
+                image.nodes().isActive(id) && !(skipsOverdue && input.sessions().isOverdue(id));
+        LeaderChoice choice = choice(election, active, partition, target);
         return add(topic, partitionId, target, ReplicaList.EMPTY, choice).isPresent();
     }
 

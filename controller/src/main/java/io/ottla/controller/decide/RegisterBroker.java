@@ -8,6 +8,7 @@ import io.ottla.controller.image.FeaturesImage;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.FeatureLevelRecord;
@@ -47,7 +48,7 @@ public record RegisterBroker(
         Optional<String> rack,
         List<Uuid> logDirs,
         OptionalLong previousBrokerEpoch)
-        implements Command<Long> {
+        implements BrokerCommand<Long> {
     private static final String TOPIC_OF_GROUPS = "__consumer_offsets";
 
     public RegisterBroker {
@@ -58,9 +59,7 @@ public record RegisterBroker(
     @Override
     public Decision<Long> decide(DecisionInput input) {
         BrokerRegistration existing = input.image().nodes().broker(brokerId);
-        Optional<ApiError> error = checkIdentity(existing, input)
-                .or(() -> checkDirectories(input.image()))
-                .or(() -> checkFeatures(input));
+        Optional<ApiError> error = check(existing, input);
         if (error.isPresent()) {
             return new Decision.Rejected<>(error.get());
         }
@@ -85,6 +84,24 @@ public record RegisterBroker(
                 registration.epoch(),
                 new SessionChange.Registered(
                         brokerId, registration.epoch(), same, registeredAt, registration.wantsShortSession()));
+    }
+
+    @Override
+    public List<VersionedRecord> decideAhead(List<TopicPartition> partitions, DecisionInput input) {
+        BrokerRegistration existing = input.image().nodes().broker(brokerId);
+        PartitionUpdates updates = new PartitionUpdates(input, partitions);
+        if (existing != null
+                && !existing.incarnationId().equals(incarnationId)
+                && check(existing, input).isEmpty()) {
+            cleanUpAfter(existing, input, updates);
+        }
+        return updates.records();
+    }
+
+    private Optional<ApiError> check(BrokerRegistration existing, DecisionInput input) {
+        return checkIdentity(existing, input)
+                .or(() -> checkDirectories(input.image()))
+                .or(() -> checkFeatures(input));
     }
 
     private BrokerRegistration registration(BrokerRegistration sameIncarnation, DecisionInput input) {

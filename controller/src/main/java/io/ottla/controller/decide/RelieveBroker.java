@@ -5,36 +5,52 @@ import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.TopicPartition;
+import java.util.List;
 
 /**
- * Controller command: takes from a broker in {@link Doubt} the work that others can do. The doubt may be wrong, so no
+ * Controller command, which the controller itself submits: takes from a broker in {@link Doubt} the work that others can do. The doubt may be wrong, so no
  * partition becomes worse off than it would be by waiting:
  *
  * <ul>
- *   <li>The lead passes only to another in-sync replica.
+ *   <li>The lead passes only to another in-sync replica, whose own heartbeat is not overdue.
  *   <li>The broker leaves the in-sync replicas only if {@code min.insync.replicas} remain.
  *   <li>The broker is fenced only if it can leave them in all partitions.
  * </ul>
  *
  * <p>The reply tells if this command has fenced the broker.
  */
-public record RelieveBroker(int brokerId, long brokerEpoch, Doubt doubt) implements Command<Boolean> {
+public record RelieveBroker(int brokerId, long brokerEpoch) implements BrokerCommand<Boolean> {
     @Override
     public Decision<Boolean> decide(DecisionInput input) {
-        BrokerRegistration broker = input.image().nodes().broker(brokerId);
-        if (broker == null || broker.epoch() != brokerEpoch || broker.fenced()) {
+        if (!FenceStaleBroker.isLost(brokerId, brokerEpoch, input)) {
             return Decision.reply(false);
         }
         PartitionUpdates updates = new PartitionUpdates(input);
-        boolean isNeeded = false;
-        for (TopicImage topic : input.image().topics().all()) {
-            for (int id : topic.partitions().keySet()) {
-                isNeeded |= !relieve(topic, id, input, updates);
-            }
+        if (!relieve(input.image().topics().index().on(brokerId).all(), input, updates)) {
+            return Decision.of(updates.records(), false);
         }
-        return isNeeded
-                ? Decision.of(updates.records(), false, new SessionChange.Doubted(brokerId, doubt))
-                : Decision.of(Fencing.fence(broker, input), true, new SessionChange.Fenced(brokerId));
+        BrokerRegistration broker = input.image().nodes().broker(brokerId);
+        return Decision.of(Fencing.fenceAfter(updates, broker), true, new SessionChange.Fenced(brokerId));
+    }
+
+    @Override
+    public List<VersionedRecord> decideAhead(List<TopicPartition> partitions, DecisionInput input) {
+        PartitionUpdates updates = new PartitionUpdates(input);
+        if (FenceStaleBroker.isLost(brokerId, brokerEpoch, input)) {
+            relieve(partitions, input, updates);
+        }
+        return updates.records();
+    }
+
+    /** Returns true if all these partitions can do without the broker. */
+    private boolean relieve(List<TopicPartition> partitions, DecisionInput input, PartitionUpdates updates) {
+        boolean isSpare = true;
+        for (TopicPartition name : partitions) {
+            isSpare &= relieve(input.image().topics().topic(name.topic()), name.partition(), input, updates);
+        }
+        return isSpare;
     }
 
     /** Returns true if the partition can do without the broker. */
@@ -47,7 +63,8 @@ public record RelieveBroker(int brokerId, long brokerEpoch, Doubt doubt) impleme
         ReplicaList sound = others.filter(other -> isSound(other, input));
         boolean isSpare = sound.size() >= updates.minIsr(topic);
         if (partition.leader() == brokerId) {
-            return updates.handOver(topic, id, sound, isSpare ? others : partition.isr()) && isSpare;
+            ReplicaList successors = sound.filter(other -> !input.sessions().isOverdue(other));
+            return updates.handOver(topic, id, successors, isSpare ? others : partition.isr()) && isSpare;
         }
         if (isSpare) {
             updates.alter(topic, id, PartitionChange.Target.of(partition).with(others));

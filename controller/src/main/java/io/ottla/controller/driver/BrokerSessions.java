@@ -9,13 +9,14 @@ import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
@@ -33,14 +34,13 @@ import org.slf4j.LoggerFactory;
 public final class BrokerSessions implements SessionView, SessionChange.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSessions.class);
 
-    private static final long NEVER = Long.MIN_VALUE;
-    private static final long NOTHING_READ = -1;
-
     /** The least time that the broker of the former active controller has to find the new one. */
     private static final long SUCCESSION_MS = 600;
 
     /** The interval at which a broker in doubt is relieved again, since other replicas may have caught up. */
     private static final long RELIEF_MS = 500;
+    /** Brokers that are lost together have sent their last heartbeats within this time, and are fenced together. */
+    private static final long TOGETHER_MS = 600;
 
     private final int ownId;
     private final ControllerSettings.Sessions settings;
@@ -48,63 +48,15 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     private final ShortSessions shortSessions = new ShortSessions();
     private final ReportedLogs logs = new ReportedLogs();
     private final BrokenLinks links;
-    private final Map<Integer, Session> sessions = new TreeMap<>();
+    private final DetourChecks detours;
+    private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
     /** The metadata offset that each broker must reach before it is unfenced. The keys are broker ids. */
     private final Map<Integer, Long> registeredAt = new HashMap<>();
 
     /** The inherited sessions that a new process has ended before their first heartbeat, by broker id. */
-    private final Map<Integer, Session> replaced = new TreeMap<>();
+    private final Map<Integer, BrokerSession> replaced = new TreeMap<>();
 
     private boolean hasFormerLeader;
-
-    /** The session of one incarnation of a broker, from its registration on. */
-    private static final class Session {
-        private final long brokerEpoch;
-        private final Set<Uuid> failedDirs = new HashSet<>();
-        private long heardMs = NEVER;
-        private long activeSinceMs;
-        private long metadataOffset = NOTHING_READ;
-        /** The last time at which the broker had all metadata, or had got further. */
-        private long followedMs;
-
-        private boolean fenced = true;
-        private Doubt doubt = Doubt.NONE;
-        private long relievedMs;
-        private boolean wantsShort;
-
-        /** True for an inherited session until its first heartbeat. The broker may still look for this controller. */
-        private boolean isUnheard;
-        /** True from a registration at this controller until the first heartbeat. */
-        private boolean isNew;
-
-        /** Known for an inherited session only. */
-        private Optional<Uuid> incarnationId = Optional.empty();
-
-        private boolean isOfFormerLeader;
-        /**
-         * Present if the session began under an earlier controller, until a heartbeat has reached this metadata offset.
-         * An older heartbeat may be from before the failure of a folder.
-         */
-        private OptionalLong inheritedAt = OptionalLong.empty();
-
-        private OptionalLong shutdownOffset = OptionalLong.empty();
-
-        Session(long brokerEpoch) {
-            this.brokerEpoch = brokerEpoch;
-        }
-
-        boolean isShort() {
-            return wantsShort && (!isUnheard || isOfFormerLeader);
-        }
-
-        boolean isRelieved() {
-            return doubt == Doubt.SILENT || doubt == Doubt.PORT_CLOSED;
-        }
-
-        boolean isActive() {
-            return !fenced && shutdownOffset.isEmpty();
-        }
-    }
 
     /** A broker whose session has expired. */
     record Stale(int brokerId, long brokerEpoch, long silentMs) {}
@@ -118,6 +70,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         this.settings = settings;
         this.fetchers = fetchers;
         this.links = new BrokenLinks(settings.timeoutMs());
+        this.detours = new DetourChecks(links.lastingMs());
     }
 
     /**
@@ -129,7 +82,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         shortSessions.activate(nowMs);
         logs.takeOver(image.topics());
         for (BrokerRegistration broker : image.nodes().allBrokers()) {
-            Session session = new Session(broker.epoch());
+            BrokerSession session = new BrokerSession(broker.epoch());
             session.fenced = broker.fenced();
             session.wantsShort = broker.wantsShortSession();
             session.isUnheard = true;
@@ -147,7 +100,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     /** Counts the silence of the former active controller against its broker. Called after {@link #activate}. */
     void inherit(FormerLeader.Silence silence, long nowMs) {
         hasFormerLeader = true;
-        Session session = sessions.get(silence.nodeId());
+        BrokerSession session = sessions.get(silence.nodeId());
         if (session != null && !session.fenced && session.wantsShort && settings.mayBeShort()) {
             session.isOfFormerLeader = true;
             session.heardMs = nowMs - Math.min(silence.lengthMs(), ShortSessions.TIMEOUT_MS - SUCCESSION_MS);
@@ -165,7 +118,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public void take(SessionChange.Heard heard, long endOffset, long nowMs) {
-        Session session = sessions.computeIfAbsent(heard.brokerId(), any -> new Session(heard.brokerEpoch()));
+        BrokerSession session =
+                sessions.computeIfAbsent(heard.brokerId(), any -> new BrokerSession(heard.brokerEpoch()));
         session.heardMs = nowMs;
         if (heard.metadataOffset() != session.metadataOffset || heard.metadataOffset() >= endOffset) {
             session.followedMs = nowMs;
@@ -190,7 +144,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     private boolean areAllHeard() {
-        for (Session session : sessions.values()) {
+        for (BrokerSession session : sessions.values()) {
             if (session.isUnheard) {
                 return false;
             }
@@ -206,6 +160,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     @Override
     public void take(SessionChange.Missed missed, long nowMs) {
         links.report(missed.brokerId(), missed.unreached(), nowMs);
+        detours.reported(missed.brokerId(), missed.unreached(), nowMs);
         shortSessions.witnessed(missed.brokerId(), missed.answering(), nowMs);
     }
 
@@ -214,11 +169,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         links.forget(registered.brokerId());
         registeredAt.put(registered.brokerId(), registered.registeredAt());
         if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
-            Session session = new Session(registered.brokerEpoch());
+            BrokerSession session = new BrokerSession(registered.brokerEpoch());
             session.wantsShort = registered.wantsShortSession();
             session.isNew = true;
             session.activeSinceMs = nowMs;
-            Session former = sessions.put(registered.brokerId(), session);
+            BrokerSession former = sessions.put(registered.brokerId(), session);
             if (former != null && former.isUnheard) {
                 replaced.put(registered.brokerId(), former);
             }
@@ -227,7 +182,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public void take(SessionChange.ShuttingDown shuttingDown, long endOffset) {
-        Session session = sessions.get(shuttingDown.brokerId());
+        BrokerSession session = sessions.get(shuttingDown.brokerId());
         if (session != null && session.shutdownOffset.isEmpty()) {
             session.shutdownOffset = OptionalLong.of(endOffset);
         }
@@ -236,20 +191,20 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     @Override
     public void take(SessionChange.Fenced fenced) {
         links.forget(fenced.brokerId());
-        Session session = sessions.get(fenced.brokerId());
+        BrokerSession session = sessions.get(fenced.brokerId());
         if (session != null) {
             session.fenced = true;
             session.shutdownOffset = OptionalLong.empty();
-            session.heardMs = NEVER;
+            session.heardMs = BrokerSession.NEVER;
         }
     }
 
     @Override
     public void take(SessionChange.Doubted doubted, long nowMs) {
-        Session session = sessions.get(doubted.brokerId());
+        BrokerSession session = sessions.get(doubted.brokerId());
         if (session != null) {
             session.doubt = doubted.doubt();
-            session.relievedMs = nowMs;
+            session.reliefMs = nowMs - 1;
         }
     }
 
@@ -262,26 +217,69 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public boolean isValid(int brokerId, long brokerEpoch, long nowMs) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session != null
                 && session.brokerEpoch == brokerEpoch
                 && session.doubt == Doubt.NONE
                 && isInTime(session, nowMs);
     }
 
-    private boolean isInTime(Session session, long nowMs) {
-        return session.heardMs != NEVER && nowMs - session.heardMs <= settings.timeoutMs();
+    private boolean isInTime(BrokerSession session, long nowMs) {
+        return session.heardMs != BrokerSession.NEVER && nowMs - session.heardMs <= settings.timeoutMs();
+    }
+
+    @Override
+    public boolean wasHeardUnfenced(int brokerId) {
+        BrokerSession session = sessions.get(brokerId);
+        return session != null && !session.isUnheard && !session.fenced;
+    }
+
+    @Override
+    public boolean isOverdue(int brokerId) {
+        BrokerSession session = sessions.get(brokerId);
+        return session != null && isOverdue(brokerId, session);
+    }
+
+    private boolean isOverdue(int brokerId, BrokerSession session) {
+        long lengthMs = settings.mayBeShort() && session.isShort() ? ShortSessions.TIMEOUT_MS : settings.timeoutMs();
+        return canExpire(brokerId, session)
+                && (session.doubt != Doubt.NONE || shortSessions.heardMs() - session.heardMs > lengthMs / 2);
+    }
+
+    /** Lets elections prefer others to the overdue brokers, until their next heartbeats. */
+    void passOverOverdue() {
+        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
+            if (isOverdue(entry.getKey(), entry.getValue())) {
+                links.noteMetadata(entry.getKey(), true);
+            }
+        }
+    }
+
+    @Override
+    public boolean isDetourDue(int brokerId) {
+        return detours.isDue(brokerId);
+    }
+
+    void changed(ImageDelta delta) {
+        detours.changed(delta);
+    }
+
+    /** Notes that a heartbeat of the broker has arrived, and still waits for its decision. */
+    void prolong(int brokerId, long brokerEpoch, long nowMs) {
+        if (isValid(brokerId, brokerEpoch, nowMs)) {
+            sessions.get(brokerId).heardMs = nowMs;
+        }
     }
 
     @Override
     public boolean isUnheard(int brokerId) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session != null && session.isUnheard;
     }
 
     @Override
     public boolean hasJustRegistered(int brokerId, long nowMs) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session != null && session.isNew && nowMs - session.activeSinceMs <= settings.timeoutMs();
     }
 
@@ -292,7 +290,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public boolean wasReplacedEarly(int brokerId, Uuid incarnationId, long nowMs) {
-        Session former = replaced.get(brokerId);
+        BrokerSession former = replaced.get(brokerId);
         return former != null && former.incarnationId.equals(Optional.of(incarnationId)) && isInTime(former, nowMs);
     }
 
@@ -314,19 +312,19 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public OptionalLong shutdownOffset(int brokerId) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session == null ? OptionalLong.empty() : session.shutdownOffset;
     }
 
     @Override
     public boolean knowsFailures(int brokerId) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session == null || session.inheritedAt.isEmpty();
     }
 
     @Override
     public boolean hasFailed(int brokerId, Uuid directory) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         return session != null && session.failedDirs.contains(directory);
     }
 
@@ -343,76 +341,108 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     @Override
     public long lowestActiveOffset() {
         return sessions.values().stream()
-                .filter(Session::isActive)
+                .filter(BrokerSession::isActive)
                 .mapToLong(session -> session.metadataOffset)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** An unfenced broker whose session has expired; empty when there is none. */
-    Optional<Stale> stale(long nowMs) {
-        for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
-            Session session = entry.getValue();
+    /** The unfenced brokers whose sessions have expired, sorted by id. */
+    List<Stale> stale(long nowMs) {
+        for (BrokerSession session : sessions.values()) {
             // The clock may be slightly behind the last heartbeat, because clockWasSet is not told of small changes.
             session.heardMs = Math.min(session.heardMs, nowMs);
-            if (canExpire(entry.getKey(), session) && nowMs > endMs(entry.getKey(), session)) {
-                return Optional.of(new Stale(entry.getKey(), session.brokerEpoch, nowMs - session.heardMs));
+        }
+        if (nowMs <= fenceMs()) {
+            return List.of();
+        }
+        List<Stale> stale = new ArrayList<>();
+        sessions.forEach((id, session) -> {
+            if (canExpire(id, session) && nowMs > endMs(id, session)) {
+                stale.add(new Stale(id, session.brokerEpoch, nowMs - session.heardMs));
+            }
+        });
+        return stale;
+    }
+
+    /** The last moment before the next fence: the end of the first session, or of those that end just after it. */
+    private long fenceMs() {
+        long firstMs = Long.MAX_VALUE;
+        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
+            if (canExpire(entry.getKey(), entry.getValue())) {
+                firstMs = Math.min(firstMs, endMs(entry.getKey(), entry.getValue()));
             }
         }
-        return Optional.empty();
+        long togetherMs = Math.min(TOGETHER_MS, settings.timeoutMs() / 10);
+        long lastMs = firstMs;
+        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
+            long endMs =
+                    canExpire(entry.getKey(), entry.getValue()) ? endMs(entry.getKey(), entry.getValue()) : firstMs;
+            lastMs = endMs - firstMs <= togetherMs ? Math.max(lastMs, endMs) : lastMs;
+        }
+        return lastMs;
     }
 
     /** The last moment of a session, unless a heartbeat comes. */
-    private long endMs(int brokerId, Session session) {
+    private long endMs(int brokerId, BrokerSession session) {
         long fullMs = session.heardMs + settings.timeoutMs();
         return session.doubt == Doubt.PORT_CLOSED && !shortSessions.isWitnessed(brokerId)
                 ? Math.min(fullMs, session.heardMs + ShortSessions.TIMEOUT_MS)
                 : fullMs;
     }
 
-    /** Returns a command for a broker in doubt, if one is due, and notes that it runs. */
+    /** Returns a command for the broker in doubt that has been due longest, if any, and notes that it runs. */
     Optional<RelieveBroker> takeRelief(long nowMs) {
-        for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
-            int id = entry.getKey();
-            Session session = entry.getValue();
-            if (canExpire(id, session) && nowMs > reliefMs(id, session)) {
-                if (!session.isRelieved()) {
-                    LOG.info(
-                            "Broker {} sent no heartbeat for {} ms, and is fenced as far as others can take over",
-                            id,
-                            nowMs - session.heardMs);
-                    session.doubt = Doubt.SILENT;
-                    shortSessions.fenced(id, nowMs);
-                }
-                session.relievedMs = nowMs;
-                return Optional.of(new RelieveBroker(id, session.brokerEpoch, session.doubt));
+        int id = 0;
+        long dueMs = nowMs;
+        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
+            long reliefMs = reliefMs(entry.getKey(), entry.getValue());
+            if (reliefMs < dueMs) {
+                id = entry.getKey();
+                dueMs = reliefMs;
             }
         }
-        return Optional.empty();
+        if (dueMs == nowMs) {
+            return Optional.empty();
+        }
+        BrokerSession session = sessions.get(id);
+        if (!session.isRelieved()) {
+            LOG.info(
+                    "Broker {} sent no heartbeat for {} ms, and is fenced as far as others can take over",
+                    id,
+                    nowMs - session.heardMs);
+            session.doubt = Doubt.SILENT;
+            shortSessions.fenced(id, nowMs);
+        }
+        session.reliefMs = nowMs + RELIEF_MS;
+        return Optional.of(new RelieveBroker(id, session.brokerEpoch));
     }
 
     /** The last moment before a broker is relieved, unless a heartbeat comes. */
-    private long reliefMs(int brokerId, Session session) {
+    private long reliefMs(int brokerId, BrokerSession session) {
+        if (!canExpire(brokerId, session)) {
+            return Long.MAX_VALUE;
+        }
         if (session.isRelieved()) {
-            return session.relievedMs + RELIEF_MS;
+            return session.reliefMs;
         }
         return settings.mayBeShort() && session.isShort()
                 ? shortSessions.endMs(brokerId, session.heardMs)
                 : Long.MAX_VALUE;
     }
 
-    private boolean canExpire(int brokerId, Session session) {
-        return brokerId != ownId && !session.fenced && session.heardMs != NEVER;
+    private boolean canExpire(int brokerId, BrokerSession session) {
+        return brokerId != ownId && !session.fenced && session.heardMs != BrokerSession.NEVER;
     }
 
     /** Ends the broker's session, so that {@link #stale} does not report it again. */
     void expire(int brokerId, long nowMs) {
-        Session session = sessions.get(brokerId);
+        BrokerSession session = sessions.get(brokerId);
         if (session != null) {
             if (session.doubt != Doubt.PORT_CLOSED) {
                 shortSessions.fenced(brokerId, nowMs);
             }
-            session.heardMs = NEVER;
+            session.heardMs = BrokerSession.NEVER;
         }
     }
 
@@ -421,27 +451,19 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         shortSessions.clockWasSet(byMs);
         logs.clockWasSet(byMs);
         links.clockWasSet(byMs);
+        detours.clockWasSet(byMs);
         replaced.clear();
-        for (Session session : sessions.values()) {
-            session.activeSinceMs += byMs;
-            session.relievedMs += byMs;
-            session.followedMs += byMs;
-            if (session.heardMs != NEVER) {
-                session.heardMs += byMs;
-            }
+        for (BrokerSession session : sessions.values()) {
+            session.clockWasSet(byMs);
         }
     }
 
     /** The earliest time at which a session may expire or a relief is due; {@link Long#MAX_VALUE} when none can. */
     long nextExpiryMs() {
-        long firstMs = Long.MAX_VALUE;
-        for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
-            if (canExpire(entry.getKey(), entry.getValue())) {
-                long lastMs =
-                        Math.min(endMs(entry.getKey(), entry.getValue()), reliefMs(entry.getKey(), entry.getValue()));
-                firstMs = Math.min(firstMs, lastMs + 1);
-            }
+        long lastMs = fenceMs();
+        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
+            lastMs = Math.min(lastMs, reliefMs(entry.getKey(), entry.getValue()));
         }
-        return firstMs;
+        return lastMs == Long.MAX_VALUE ? lastMs : lastMs + 1;
     }
 }

@@ -15,10 +15,12 @@ import java.util.Optional;
  * @param delta the changes since the previous burst; empty if no record was written
  * @param commands the commands that wait for their replies
  * @param appendedMs the time of the last append
+ * @param work the number of records and visited partitions
  */
 record Burst(
         long endOffset,
         ClusterImage image,
         Optional<ImageDelta> delta,
         List<PendingCommand<?>> commands,
-        long appendedMs) {}
+        long appendedMs,
+        long work) {}

@@ -101,17 +101,17 @@ final class ControllerActivation {
         return active;
     }
 
-    private List<PeriodicCommand> periodic(long nowMs) {
+    private List<PeriodicCommand<?>> periodic(long nowMs) {
         return List.of(
-                new PeriodicCommand(
+                new PeriodicCommand<>(
                         () -> new PeriodicElection(ElectLeaders.Kind.PREFERRED),
                         settings.elections().preferredMs(),
                         nowMs),
-                new PeriodicCommand(
+                new PeriodicCommand<>(
                         () -> new PeriodicElection(ElectLeaders.Kind.UNCLEAN),
                         settings.elections().uncleanMs(),
                         nowMs),
-                new PeriodicCommand(
+                new PeriodicCommand<>(
                         () -> new RemoveExpiredTokens(environment.expiryMs().getAsLong()),
                         environment.rules().tokens().checkIntervalMs(),
                         nowMs));

@@ -257,7 +257,8 @@ final class ControllerLoop implements Controller, QuorumMember {
 
     /** Tells if the thread may end. A leader resigns first, so that the other voters soon elect a new one. */
     boolean isOver(long nowMs) throws IOException {
-        if (!inbox.isStopping() || inbox.hasCommands()) {
+        boolean hasBacklog = active.isPresent() && active.get().hasBacklog();
+        if (!inbox.isStopping() || inbox.hasCommands() || hasBacklog) {
             return false;
         }
         step(new RaftInput.Resign(), nowMs);

@@ -2,6 +2,7 @@ package io.ottla.controller.driver;
 
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.AppendNoOp;
+import io.ottla.controller.decide.BrokerCommand;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.FenceStaleBroker;
 import io.ottla.controller.image.ClusterImage;
@@ -11,6 +12,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +26,10 @@ import org.slf4j.LoggerFactory;
  *   commands ─► open burst ─► bursts in the log ─► committed: image published, replies sent
  *                                              └─► leadership lost: commands refused, images dropped
  * </pre>
+ *
+ * <p>A turn begins no further command once it has done {@link #WORK_MAX} of work, and the same holds for the fencing
+ * of lost brokers. Neither begins while that much work is uncommitted, because each response waits for all earlier
+ * commits. Light commands, such as most heartbeats, never wait for a later turn.
  */
 final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
@@ -31,15 +39,23 @@ final class Leadership {
 
     /** The highest number of commands that may wait for their commit. Further commands are refused. */
     private static final int UNCOMMITTED_MAX = 16 * BURST_MAX;
+    /** In records and visited partitions. A turn may exceed this by one command, or one step of a command. */
+    static final int WORK_MAX = 1000;
 
     private final int epoch;
     private final MetadataMachine machine;
     private final BrokerSessions sessions;
     private final long noOpIntervalMs;
-    private final List<PeriodicCommand> periodic;
+    private final List<PeriodicCommand<?>> periodic;
     private final LogElections logElections;
     private final Deque<Burst> uncommitted = new ArrayDeque<>();
+    private final Backlog backlog = new Backlog();
+    /** The fence or relief that has begun, and has steps left. */
+    private Optional<PendingCommand<?>> loss = Optional.empty();
+
     private int uncommittedCommands;
+    private long uncommittedWork;
+    private long openWork;
     /** The commands of the open burst. Further commands still join it. */
     private List<PendingCommand<?>> open = new ArrayList<>();
 
@@ -57,7 +73,7 @@ final class Leadership {
             BrokerSessions sessions,
             ClusterImage committed,
             long noOpIntervalMs,
-            List<PeriodicCommand> periodic) {
+            List<PeriodicCommand<?>> periodic) {
         this.epoch = epoch;
         this.machine = machine;
         this.sessions = sessions;
@@ -71,23 +87,68 @@ final class Leadership {
         return epoch;
     }
 
-    /** Decides waiting commands until the burst is full. Returns how many were taken from {@code inbox}. */
+    /** Decides waiting commands until the burst is full. Returns how many it has decided or taken from {@code inbox}. */
     int decide(Inbox inbox, long nowMs) {
+        sessions.passOverOverdue();
         int count = 0;
-        while (count < BURST_MAX && !machine.isFull()) {
+        for (; count < BURST_MAX && hasBacklog() && mayWork(0) && !machine.isFull(); count++) {
+            work(backlog.remove(), nowMs);
+        }
+        for (int taken = 0; taken < BURST_MAX; taken++, count++) {
             PendingCommand<?> pending = inbox.poll();
             if (pending == null) {
                 break;
             }
-            count++;
-            if (uncommittedCommands < UNCOMMITTED_MAX) {
-                open.add(pending);
-                machine.execute(pending, nowMs);
-            } else {
-                pending.refuse(ControllerLoop.OVERLOADED);
-            }
+            take(pending, nowMs);
         }
+        backlog.prolong(sessions, nowMs);
         return count;
+    }
+
+    private void take(PendingCommand<?> pending, long nowMs) {
+        if (uncommittedCommands >= UNCOMMITTED_MAX) {
+            pending.refuse(ControllerLoop.OVERLOADED);
+        } else if (pending.command().isLight(machine.input(nowMs))) {
+            execute(pending, nowMs);
+        } else if (!hasBacklog() && mayWork(0) && !machine.isFull()) {
+            work(pending, nowMs);
+        } else if (!backlog.offer(pending)) {
+            pending.refuse(ControllerLoop.OVERLOADED);
+        }
+    }
+
+    boolean hasBacklog() {
+        return !backlog.isEmpty();
+    }
+
+    /** @param spent the work of the open burst that does not count against the caller */
+    private boolean mayWork(long spent) {
+        return uncommittedWork < WORK_MAX && openWork - spent < WORK_MAX;
+    }
+
+    private void work(PendingCommand<?> pending, long nowMs) {
+        if (!advance(pending, nowMs)) {
+            backlog.resume(pending);
+        }
+    }
+
+    /** Decides the next step of the command, or the command itself. Returns true in the latter case. */
+    private boolean advance(PendingCommand<?> pending, long nowMs) {
+        long before = openWork;
+        int visited = 0;
+        Optional<BrokerCommand.Step> step = pending.takeStep(machine.image(), WORK_MAX);
+        if (step.isPresent()) {
+            visited = step.get().partitions().size();
+            execute(step.get(), nowMs);
+        } else {
+            if (pending.command() instanceof BrokerCommand<?> command) {
+                visited =
+                        machine.image().topics().index().on(command.brokerId()).size();
+            }
+            execute(pending, nowMs);
+        }
+        openWork = Math.max(openWork, before + visited);
+        return step.isEmpty();
     }
 
     /** Decides a command of the controller itself. */
@@ -96,22 +157,18 @@ final class Leadership {
     }
 
     private void execute(PendingCommand<?> pending, long nowMs) {
-        machine.execute(pending, nowMs);
+        long before = machine.applied();
         open.add(pending);
+        machine.execute(pending, nowMs);
+        openWork += machine.applied() - before;
     }
 
     /** Fences brokers that are silent, runs periodic commands and elections, and appends a record to a log that is idle. */
     void runTimers(long nowMs) {
-        Optional<BrokerSessions.Stale> stale = sessions.stale(nowMs);
-        while (stale.isPresent()) {
-            BrokerSessions.Stale broker = stale.get();
-            LOG.info("Broker {} sent no heartbeat for {} ms and is fenced", broker.brokerId(), broker.silentMs());
-            sessions.expire(broker.brokerId(), nowMs);
-            execute(new FenceStaleBroker(broker.brokerId(), broker.brokerEpoch()), nowMs);
-            stale = sessions.stale(nowMs);
+        if (uncommittedWork < WORK_MAX) {
+            handleLosses(nowMs);
         }
-        sessions.takeRelief(nowMs).ifPresent(relief -> execute(relief, nowMs));
-        for (PeriodicCommand command : periodic) {
+        for (PeriodicCommand<?> command : periodic) {
             if (command.takeDue(nowMs)) {
                 execute(command.pending(), nowMs);
             }
@@ -125,6 +182,35 @@ final class Leadership {
         }
     }
 
+    /** Fences and relieves brokers, as far as the work of one turn allows. The rest stays due. */
+    private void handleLosses(long nowMs) {
+        long spent = openWork;
+        sessions.passOverOverdue();
+        while (mayWork(spent)) {
+            loss = loss.isPresent() ? loss : takeLoss(nowMs);
+            if (loss.isEmpty()) {
+                return;
+            }
+            if (advance(loss.get(), nowMs)) {
+                loss = Optional.empty();
+            }
+        }
+    }
+
+    private Optional<PendingCommand<?>> takeLoss(long nowMs) {
+        List<BrokerSessions.Stale> stale = sessions.stale(nowMs);
+        if (stale.isEmpty()) {
+            return sessions.takeRelief(nowMs).map(relief -> new PendingCommand<>(relief, new NoReply<>()));
+        }
+        BrokerSessions.Stale first = stale.getFirst();
+        LOG.info("Broker {} sent no heartbeat for {} ms and is fenced", first.brokerId(), first.silentMs());
+        sessions.expire(first.brokerId(), nowMs);
+        Set<Integer> lost =
+                stale.stream().map(BrokerSessions.Stale::brokerId).collect(Collectors.toCollection(TreeSet::new));
+        return Optional.of(new PendingCommand<>(
+                new FenceStaleBroker(first.brokerId(), first.brokerEpoch(), lost), new NoReply<>()));
+    }
+
     void clockWasSet(long byMs) {
         sessions.clockWasSet(byMs);
     }
@@ -134,8 +220,11 @@ final class Leadership {
     }
 
     long nextDeadlineMs() {
-        long nextMs = Math.min(sessions.nextExpiryMs(), nextNoOpMs());
-        for (PeriodicCommand command : periodic) {
+        long nextMs = nextNoOpMs();
+        if (uncommittedWork < WORK_MAX) {
+            nextMs = hasBacklog() || loss.isPresent() ? 0 : Math.min(nextMs, sessions.nextExpiryMs());
+        }
+        for (PeriodicCommand<?> command : periodic) {
             nextMs = Math.min(nextMs, command.nextMs());
         }
         return Math.min(nextMs, logElections.nextMs());
@@ -154,7 +243,10 @@ final class Leadership {
             return;
         }
         Optional<ImageDelta> delta = hasRecords ? Optional.of(machine.builder().takeDelta(newest)) : Optional.empty();
-        uncommitted.add(new Burst(endOffset, image, delta, open, machine.lastAppendMs()));
+        uncommitted.add(new Burst(endOffset, image, delta, open, machine.lastAppendMs(), openWork));
+        delta.ifPresent(sessions::changed);
+        uncommittedWork += openWork;
+        openWork = 0;
         uncommittedCommands += open.size();
         open = new ArrayList<>();
         newest = image;
@@ -173,13 +265,16 @@ final class Leadership {
         List<PendingCommand<?>> commands = uncommitted.element().commands();
         commands.forEach(PendingCommand::release);
         uncommittedCommands -= commands.size();
-        uncommitted.remove();
+        uncommittedWork -= uncommitted.remove().work();
     }
 
     /** Refuses all commands that have no reply yet. Called when this node no longer leads or has failed. */
     void refuseAll(ApiError error) {
         uncommitted.forEach(burst -> burst.commands().forEach(pending -> pending.refuse(error)));
         open.forEach(pending -> pending.refuse(error));
+        while (hasBacklog()) {
+            backlog.remove().refuse(error);
+        }
         uncommitted.clear();
         open.clear();
     }

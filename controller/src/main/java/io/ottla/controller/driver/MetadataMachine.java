@@ -12,6 +12,7 @@ import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.record.MetadataBatches;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class MetadataMachine {
     private final RandomGenerator random;
     private final int batchBytesMax;
     private long lastAppendMs;
+    private long applied;
 
     /** @param batchBytesMax the largest batch that the log accepts */
     MetadataMachine(
@@ -63,10 +65,13 @@ final class MetadataMachine {
         rules.budget().charging(pending.sentBy(), builder::image, () -> decideAndApply(pending, nowMs));
     }
 
-    private void decideAndApply(PendingCommand<?> pending, long nowMs) {
-        DecisionInput input = new DecisionInput(
+    DecisionInput input(long nowMs) {
+        return new DecisionInput(
                 builder.image(), nowMs, log.nextOffset(), quorum.voterFacts(), random, sessions, rules, Policy.NONE);
-        if (pending.decide(input) instanceof Decision.Accepted<?> accepted) {
+    }
+
+    private void decideAndApply(PendingCommand<?> pending, long nowMs) {
+        if (pending.decide(input(nowMs)) instanceof Decision.Accepted<?> accepted) {
             Optional<ApiError> tooLarge = append(accepted.records(), accepted.atomic(), nowMs);
             if (tooLarge.isPresent()) {
                 pending.overrule(tooLarge.get());
@@ -108,6 +113,13 @@ final class MetadataMachine {
             log.stage(batch, quorum.epoch(), nowMs);
         }
         for (VersionedRecord record : records) {
+            applied += record.message() instanceof RemoveTopicRecord removal
+                    ? builder.image()
+                            .topics()
+                            .topic(removal.topicId())
+                            .partitions()
+                            .size()
+                    : 1;
             builder.apply(record.message());
         }
         markApplied(nowMs);
@@ -123,6 +135,11 @@ final class MetadataMachine {
     /** Tells if the staged records must be written to disk before the next command is decided. */
     boolean isFull() {
         return log.stagedBytes() >= MetadataBatches.BATCH_BYTES_MAX;
+    }
+
+    /** The number of records so far. The deletion of a topic counts once for each partition. */
+    long applied() {
+        return applied;
     }
 
     ImageBuilder builder() {

@@ -2,11 +2,16 @@ package io.ottla.controller.driver;
 
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.BrokerCommand;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.SortedPartitions;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -23,10 +28,34 @@ final class PendingCommand<R> {
     private final CommandReply<R> reply;
     private final AtomicBoolean answered = new AtomicBoolean();
     private Decision<R> decision;
+    /** The last partition of the steps so far. */
+    private TopicPartition steppedTo = SortedPartitions.START;
 
     PendingCommand(Command<R> command, CommandReply<R> reply) {
         this.command = command;
         this.reply = reply;
+    }
+
+    Command<R> command() {
+        return command;
+    }
+
+    /**
+     * Takes the next step, with up to {@code max} partitions. Empty if the command itself is due. A cluster's only broker
+     * needs no steps, since no other broker waits.
+     */
+    Optional<BrokerCommand.Step> takeStep(ClusterImage image, int max) {
+        if (!(command instanceof BrokerCommand<?> ofBroker)
+                || image.nodes().brokers().size() < 2) {
+            return Optional.empty();
+        }
+        SortedPartitions all = image.topics().index().on(ofBroker.brokerId());
+        List<TopicPartition> next = all.size() > max ? all.after(steppedTo, max) : List.of();
+        if (next.isEmpty()) {
+            return Optional.empty();
+        }
+        steppedTo = next.getLast();
+        return Optional.of(new BrokerCommand.Step(ofBroker, next));
     }
 
     Optional<Sender.Source> sentBy() {

@@ -3,19 +3,21 @@ package io.ottla.controller.driver;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A command that the active controller submits itself, at intervals. If the reply is true, work is left, and the
- * command is due again at once. Owned by the controller's thread.
+ * A command that the active controller submits itself, at intervals. If work is left, the reply is the command for
+ * it, which is due at once. Owned by the controller's thread.
  */
-final class PeriodicCommand implements CommandReply<Boolean> {
-    private final Supplier<Command<Boolean>> command;
+final class PeriodicCommand<C extends Command<Optional<C>>> implements CommandReply<Optional<C>> {
+    private final Supplier<C> command;
     private final long intervalMs;
     private long nextMs;
+    private Optional<C> rest = Optional.empty();
 
     /** @param intervalMs 0 for never */
-    PeriodicCommand(Supplier<Command<Boolean>> command, long intervalMs, long nowMs) {
+    PeriodicCommand(Supplier<C> command, long intervalMs, long nowMs) {
         this.command = command;
         this.intervalMs = intervalMs;
         this.nextMs = intervalMs > 0 ? nowMs + intervalMs : Long.MAX_VALUE;
@@ -35,8 +37,10 @@ final class PeriodicCommand implements CommandReply<Boolean> {
         return true;
     }
 
-    PendingCommand<Boolean> pending() {
-        return new PendingCommand<>(command.get(), this);
+    PendingCommand<?> pending() {
+        C next = rest.isPresent() ? rest.get() : command.get();
+        rest = Optional.empty();
+        return new PendingCommand<>(next, this);
     }
 
     long nextMs() {
@@ -44,8 +48,9 @@ final class PeriodicCommand implements CommandReply<Boolean> {
     }
 
     @Override
-    public void done(Boolean isWorkLeft) {
-        if (isWorkLeft) {
+    public void done(Optional<C> next) {
+        if (next.isPresent()) {
+            rest = next;
             nextMs = 0;
         }
     }

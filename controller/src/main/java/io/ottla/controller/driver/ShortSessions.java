@@ -56,6 +56,10 @@ final class ShortSessions {
         }
     }
 
+    long heardMs() {
+        return heardMs;
+    }
+
     void witnessed(int brokerId, Set<Integer> answering, long nowMs) {
         witnesses.put(brokerId, new Witness(answering, nowMs));
     }

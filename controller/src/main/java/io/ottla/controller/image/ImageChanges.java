@@ -57,8 +57,12 @@ final class ImageChanges {
                 topicDeltas.put(id, new ImageDelta.Created(is));
             } else if (was != null && is == null) {
                 topicDeltas.put(id, new ImageDelta.Deleted(was));
-            } else if (was != null && !was.equals(is)) {
-                topicDeltas.put(id, new ImageDelta.Changed(was, is, differing(was, is, partitions)));
+            } else if (was != null) {
+                SortedSet<Integer> differing = differing(was, is, partitions);
+                if (!differing.isEmpty()
+                        || was.partitions().size() != is.partitions().size()) {
+                    topicDeltas.put(id, new ImageDelta.Changed(was, is, differing));
+                }
             }
         });
         SortedSet<Integer> brokerIds = new TreeSet<>(brokers);

@@ -45,6 +45,8 @@ final class Harness {
     static final long SESSION_TIMEOUT_MS = 9_000;
     static final ControllerSettings.Snapshots NO_SNAPSHOTS = new ControllerSettings.Snapshots(Long.MAX_VALUE, 0);
 
+    private static final int TURNS_MAX = 100;
+
     SimulatedDisk disk;
     long nowMs = 1_700_000_000_000L;
     ControllerSettings.Log log = ControllerSettings.Log.DEFAULTS;
@@ -129,10 +131,12 @@ final class Harness {
         loop.turn(nowMs);
     }
 
-    /** Submits a command, runs a turn and returns the reply. Fails the test when the command is refused. */
+    /** Submits a command, runs the turns for it and returns the reply. Fails the test when the command is refused. */
     <R> R call(Command<R> command) throws IOException {
         Answer<R> answer = submit(command);
-        turn();
+        for (int turns = 0; answer.count == 0 && turns < TURNS_MAX; turns++) {
+            turn();
+        }
         if (answer.error != null) {
             throw new AssertionError(command.name() + " was refused: " + answer.error);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.Pauses;
 import io.ottla.controller.decide.BrokerHeartbeat;
+import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -166,7 +167,7 @@ final class SessionsTest {
         harness.open();
         long epoch = startOther();
 
-        harness.call(new DoubtBroker(2, epoch));
+        harness.call(new DoubtBroker(2, epoch, Doubt.PORT_REOPENED));
 
         assertThat(harness.image().nodes().broker(2).fenced()).isFalse();
         assertThat(harness.call(harness.registration(2, OTHER_DIRECTORY))).isGreaterThan(epoch);
@@ -176,7 +177,7 @@ final class SessionsTest {
     void aHeartbeatEndsTheDoubt() throws IOException {
         harness.open();
         long epoch = startOther();
-        harness.call(new DoubtBroker(2, epoch));
+        harness.call(new DoubtBroker(2, epoch, Doubt.PORT_REOPENED));
 
         harness.call(harness.heartbeat(2, epoch, false));
 

@@ -61,7 +61,8 @@ final class ShortSessionsTest {
                 }
             }
             while (sessions.nextExpiryMs() <= nowMs) {
-                int id = sessions.stale(nowMs)
+                int id = sessions.stale(nowMs).stream()
+                        .findFirst()
                         .map(BrokerSessions.Stale::brokerId)
                         .orElseGet(
                                 () -> sessions.takeRelief(nowMs).orElseThrow().brokerId());

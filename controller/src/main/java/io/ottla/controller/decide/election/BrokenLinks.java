@@ -33,6 +33,11 @@ public final class BrokenLinks {
         this.suspectMs = 3 * sessionMs;
     }
 
+    /** The time after which a broken link {@linkplain #isLasting lasts}. */
+    public long lastingMs() {
+        return lastingMs;
+    }
+
     /** Notes a heartbeat of the broker {@code from}, which cannot reach these brokers. */
     public void report(int from, Set<Integer> unreached, long nowMs) {
         unreached.forEach(to -> links.computeIfAbsent(to, any -> new TreeMap<>()));

@@ -5,53 +5,51 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.PartitionUpdates;
 import io.ottla.controller.decide.election.Election;
-import io.ottla.controller.image.PartitionCounts;
-import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.SortedPartitions;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.TopicPartition;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Controller command, which the controller itself submits at intervals. The kind {@code PREFERRED} returns partitions
  * to their preferred leaders. The kind {@code UNCLEAN} elects leaders for partitions without a leader, if the topic
- * allows it and {@link ElectByLogs} cannot. The reply tells if more partitions may need an election.
+ * allows it and {@link ElectByLogs} cannot. The reply is the command for the next partitions, if any are left.
+ *
+ * @param after the partition at which the command before has ended
  */
-public record PeriodicElection(ElectLeaders.Kind kind) implements Command<Boolean> {
-    /** The highest number of elections at once, so that other commands need not wait for long. */
-    static final int ELECTIONS_MAX = 1000;
+public record PeriodicElection(ElectLeaders.Kind kind, TopicPartition after)
+        implements Command<Optional<PeriodicElection>> {
+    /** The highest number of partitions at once, so that other commands need not wait for long. */
+    static final int PARTITIONS_MAX = 1000;
 
-    @Override
-    public Decision<Boolean> decide(DecisionInput input) {
-        PartitionCounts counts = input.image().topics().counts();
-        if ((kind == ElectLeaders.Kind.PREFERRED ? counts.displaced() : counts.leaderless()) == 0) {
-            return Decision.reply(false);
-        }
-        PartitionUpdates updates = new PartitionUpdates(input);
-        for (TopicImage topic : input.image().topics().all()) {
-            elect(topic, updates);
-            if (updates.records().size() >= ELECTIONS_MAX) {
-                return Decision.of(updates.records(), true);
-            }
-        }
-        return Decision.of(updates.records(), false);
+    /** Begins a round. */
+    public PeriodicElection(ElectLeaders.Kind kind) {
+        this(kind, SortedPartitions.START);
     }
 
-    private void elect(TopicImage topic, PartitionUpdates updates) {
-        for (var entry : topic.partitions().entrySet()) {
-            if (updates.records().size() >= ELECTIONS_MAX) {
-                return;
-            }
-            PartitionRegistration partition = entry.getValue();
+    @Override
+    public Decision<Optional<PeriodicElection>> decide(DecisionInput input) {
+        TopicsImage topics = input.image().topics();
+        if (kind == ElectLeaders.Kind.UNCLEAN && topics.counts().leaderless() == 0) {
+            return Decision.reply(Optional.empty());
+        }
+        List<TopicPartition> names = topics.index().displaced().after(after, PARTITIONS_MAX);
+        PartitionUpdates updates = new PartitionUpdates(input);
+        topics.forEach(names, (topic, id, partition) -> {
             switch (kind) {
-                case PREFERRED -> {
-                    if (!partition.isLedByPreferred()) {
-                        updates.elect(topic, entry.getKey(), Election.PREFERRED);
-                    }
-                }
+                case PREFERRED -> updates.elect(topic, id, Election.PREFERRED);
                 case UNCLEAN -> {
                     if (!partition.hasLeader() && updates.allowsUnclean(topic)) {
-                        updates.elect(topic, entry.getKey(), Election.UNCLEAN);
+                        updates.elect(topic, id, Election.UNCLEAN);
                     }
                 }
             }
-        }
+        });
+        return Decision.of(
+                updates.records(),
+                names.size() < PARTITIONS_MAX
+                        ? Optional.empty()
+                        : Optional.of(new PeriodicElection(kind, names.getLast())));
     }
 }

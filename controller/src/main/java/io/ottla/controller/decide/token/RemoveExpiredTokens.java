@@ -9,28 +9,29 @@ import io.ottla.wire.record.metadata.RemoveDelegationTokenRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Controller command: removes delegation tokens that have expired, up to a limit. The reply is true if some may be
- * left. The active controller then repeats the command at once.
+ * Controller command: removes delegation tokens that have expired, up to a limit. If some may be left, the reply
+ * is the command for them.
  *
  * @param expiryMs the time by which they have expired
  */
-public record RemoveExpiredTokens(long expiryMs) implements Command<Boolean> {
+public record RemoveExpiredTokens(long expiryMs) implements Command<Optional<RemoveExpiredTokens>> {
     private static final int RECORDS_MAX = 1000;
 
     @Override
-    public Decision<Boolean> decide(DecisionInput input) {
+    public Decision<Optional<RemoveExpiredTokens>> decide(DecisionInput input) {
         List<VersionedRecord> removals = new ArrayList<>();
         for (Map.Entry<String, DelegationToken> entry :
                 input.image().security().tokens().entrySet()) {
             if (removals.size() == RECORDS_MAX) {
-                return Decision.of(removals, true);
+                return Decision.of(removals, Optional.of(this));
             }
             if (entry.getValue().isExpired(expiryMs)) {
                 removals.add(new VersionedRecord(new RemoveDelegationTokenRecord().tokenId(entry.getKey()), 0));
             }
         }
-        return Decision.of(removals, false);
+        return Decision.of(removals, Optional.empty());
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the rounds in which the controller elects leaders by itself. A round covers a limited number of partitions, and
- * replies with true if more may need a new leader.
+ * replies with the command for the next ones.
  */
 final class PeriodicElectionTest {
     private static final PeriodicElection PREFERRED = new PeriodicElection(ElectLeaders.Kind.PREFERRED);
@@ -31,7 +31,7 @@ final class PeriodicElectionTest {
         set("t", 0, new PartitionChangeRecord().leader(2));
         set("t", 1, new PartitionChangeRecord().leader(2).isr(List.of(2)));
 
-        assertThat(cluster.accept(PREFERRED)).isFalse();
+        assertThat(cluster.accept(PREFERRED)).isEmpty();
 
         assertThat(cluster.partition("t", 0).leader()).isEqualTo(1);
         assertThat(cluster.partition("t", 1).leader()).isEqualTo(2);
@@ -43,15 +43,15 @@ final class PeriodicElectionTest {
 
     @Test
     void manyPartitionsReturnToTheirPreferredLeadersInSteps() {
-        int count = PeriodicElection.ELECTIONS_MAX + 1;
+        int count = PeriodicElection.PARTITIONS_MAX + 1;
         cluster.withTopic("t", Collections.nCopies(count, List.of(1, 2)));
         for (int id = 0; id < count; id++) {
             set("t", id, new PartitionChangeRecord().leader(2));
         }
 
-        assertThat(cluster.accept(PREFERRED)).isTrue();
-        assertThat(cluster.lastRecords()).hasSize(PeriodicElection.ELECTIONS_MAX);
-        assertThat(cluster.accept(PREFERRED)).isFalse();
+        PeriodicElection rest = cluster.accept(PREFERRED).orElseThrow();
+        assertThat(cluster.lastRecords()).hasSize(PeriodicElection.PARTITIONS_MAX);
+        assertThat(cluster.accept(rest)).isEmpty();
         assertThat(cluster.lastRecords()).hasSize(1);
     }
 
@@ -63,7 +63,7 @@ final class PeriodicElectionTest {
         }
         cluster.setTopicConfig("lossy", "unclean.leader.election.enable", "true");
 
-        assertThat(cluster.accept(UNCLEAN)).isFalse();
+        assertThat(cluster.accept(UNCLEAN)).isEmpty();
 
         assertThat(cluster.partition("safe", 0).hasLeader()).isFalse();
         assertThat(cluster.partition("lossy", 0).leader()).isEqualTo(1);

@@ -140,7 +140,7 @@ class DelegationTokensTest {
 
         assertThat(cluster.refusalCode(new RenewDelegationToken(hmac(early), OWNER, 1)))
                 .isEqualTo(ErrorCode.DELEGATION_TOKEN_EXPIRED);
-        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isFalse();
+        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isEmpty();
 
         assertThat(stored()).containsOnlyKeys(late.id());
     }
@@ -152,8 +152,8 @@ class DelegationTokensTest {
         }
         cluster.sessions().nowMs = 5060;
 
-        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isTrue();
-        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isFalse();
+        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isPresent();
+        assertThat(cluster.accept(new RemoveExpiredTokens(5060))).isEmpty();
 
         assertThat(stored()).isEmpty();
     }

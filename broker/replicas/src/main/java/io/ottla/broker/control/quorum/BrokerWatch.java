@@ -9,7 +9,6 @@ import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
-import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -36,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * date:
  *
  * <pre>
- *   the port is still closed                                      ─► RelieveBroker
- *   the port is open again                                        ─► DoubtBroker
+ *   the port is still closed                                      ─► PORT_CLOSED
+ *   the port is open again                                        ─► PORT_REOPENED
  *   another controller has kept the broker for a whole session    ─► nothing
  * </pre>
  *
@@ -169,8 +168,7 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
             isReporting = watched.get(id) == this && !hasSentHeartbeats;
             if (isReporting) {
                 controller.submit(
-                        hasEnded() ? new RelieveBroker(id, epoch, Doubt.PORT_CLOSED) : new DoubtBroker(id, epoch),
-                        this);
+                        new DoubtBroker(id, epoch, hasEnded() ? Doubt.PORT_CLOSED : Doubt.PORT_REOPENED), this);
             }
         }
 

@@ -13,7 +13,6 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
-import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
@@ -46,7 +45,7 @@ class BrokerWatchTest {
     private static final int BROKER = 2;
     private static final int EPOCH = 5;
     private static final int SESSION_MS = 9_000;
-    private static final RelieveBroker FENCE = new RelieveBroker(BROKER, EPOCH, Doubt.PORT_CLOSED);
+    private static final DoubtBroker FENCE = new DoubtBroker(BROKER, EPOCH, Doubt.PORT_CLOSED);
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Standby controller = new Standby();
@@ -183,7 +182,7 @@ class BrokerWatchTest {
         internal.accept().close();
         try (Socket again = internal.accept()) {
             controller.refuse();
-            assertThat(controller.commands.take()).isEqualTo(new DoubtBroker(BROKER, EPOCH));
+            assertThat(controller.commands.take()).isEqualTo(new DoubtBroker(BROKER, EPOCH, Doubt.PORT_REOPENED));
         }
     }
 

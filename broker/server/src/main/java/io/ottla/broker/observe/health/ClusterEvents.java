@@ -9,7 +9,6 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -146,22 +145,13 @@ public final class ClusterEvents implements ImageListener {
     }
 
     private static Event departure(BrokerRegistration broker, ClusterImage image) {
-        String replicas = ". Replicas on it: " + replicasOn(broker.id(), image);
+        String replicas =
+                ". Replicas on it: " + image.topics().index().on(broker.id()).size();
         return broker.inControlledShutdown()
                 ? new Event(Level.INFO, "Broker " + broker.id() + " has stopped" + replicas)
                 : new Event(
                         Level.WARN,
                         "Broker " + broker.id() + " is away" + replicas + ". Start it again, or look at its network");
-    }
-
-    private static long replicasOn(int broker, ClusterImage image) {
-        long count = 0;
-        for (TopicImage topic : image.topics().all()) {
-            for (PartitionRegistration partition : topic.partitions().values()) {
-                count += partition.replicas().contains(broker) ? 1 : 0;
-            }
-        }
-        return count;
     }
 
     private static void addLeaderless(List<ChangedPartition> changed, ClusterImage image, List<Event> events) {

@@ -13,7 +13,7 @@ import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
-import java.util.function.Predicate;
+import io.ottla.controller.image.TopicsImage;
 
 /**
  * A controller's metrics about the whole cluster. Only the active controller counts elections. The gauges of the other
@@ -31,16 +31,18 @@ public final class ClusterHealth implements ImageListener {
         this.nodeId = nodeId;
         this.uncleanElections = metrics.counter(MetricName.of("cluster_unclean_elections_total"));
         this.electionsByLogs = metrics.counter(MetricName.of("cluster_elections_by_logs_total"));
-        metrics.gauge(MetricName.of("cluster_partitions_awaiting_logs"), () -> count(this::awaitsLogs));
+        metrics.gauge(MetricName.of("cluster_partitions_awaiting_logs"), this::awaitingLogs);
         metrics.gauge(MetricName.of("cluster_active_controllers"), () -> isActive() ? 1 : 0);
         metrics.gauge(
                 MetricName.of("cluster_catching_up_controllers"),
                 () -> metadata.quorum().isCatchingUp() ? 1 : 0);
         metrics.gauge(MetricName.of("cluster_fenced_brokers"), this::fencedBrokers);
-        metrics.gauge(MetricName.of("cluster_offline_partitions"), () -> count(partition -> !partition.hasLeader()));
+        metrics.gauge(
+                MetricName.of("cluster_offline_partitions"),
+                () -> counted().counts().leaderless());
         metrics.gauge(
                 MetricName.of("cluster_preferred_replica_imbalance"),
-                () -> count(partition -> !partition.isLedByPreferred()));
+                () -> counted().index().displaced().size());
     }
 
     private boolean isActive() {
@@ -63,14 +65,17 @@ public final class ClusterHealth implements ImageListener {
                 && !Ballot.candidates(partition, nodes).isEmpty();
     }
 
-    private long count(Predicate<PartitionRegistration> test) {
-        if (!isActive()) {
-            return 0;
-        }
-        return metadata.image().topics().all().stream()
-                .flatMap(topic -> topic.partitions().values().stream())
-                .filter(test)
-                .count();
+    private long awaitingLogs() {
+        TopicsImage topics = counted();
+        return topics.counts().leaderless() == 0
+                ? 0
+                : topics.index().displaced().all().stream()
+                        .filter(name -> awaitsLogs(topics.partition(name.topic(), name.partition())))
+                        .count();
+    }
+
+    private TopicsImage counted() {
+        return isActive() ? metadata.image().topics() : TopicsImage.EMPTY;
     }
 
     @Override
