@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -24,7 +25,7 @@ public final class PlannerTime {
     public static void main(String[] args) {
         measure("grow from 51 brokers", onFirst(51), Planner::balance);
         measure("grow from 99 brokers", onFirst(99), Planner::balance);
-        measure("drain a broker", onFirst(99), layout -> Planner.drain(layout, 0));
+        measure("drain a broker", onFirst(99), layout -> Planner.drain(layout, Set.of(0)));
     }
 
     private static void measure(String name, Layout layout, Function<Layout, List<Move>> planner) {

@@ -1,12 +1,14 @@
 package io.ottla.controller.balance;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,7 +19,10 @@ final class BrokerDraft {
 
     private final Layout.Broker broker;
     private final int rackNumber;
-    private final Deque<PartitionDraft> held = new ArrayDeque<>();
+    private final SequencedSet<PartitionDraft> held = new LinkedHashSet<>();
+    /** The numbers of the racks to which none of its replicas may move, as far as that has been found out. */
+    private final Set<Integer> barredRacks = new HashSet<>();
+
     private final Map<String, Integer> replicasByTopic = new HashMap<>();
     private long bytes;
     private long copiedBytes;
@@ -63,11 +68,12 @@ final class BrokerDraft {
 
     void add(PartitionDraft partition) {
         held.addLast(partition);
+        forgetBarredRacks();
         count(partition, 1);
     }
 
     void remove(PartitionDraft partition) {
-        held.removeLastOccurrence(partition);
+        held.remove(partition);
         count(partition, -1);
     }
 
@@ -75,6 +81,18 @@ final class BrokerDraft {
         replicasByTopic.merge(partition.topic(), change, Integer::sum);
         bytes += change * partition.bytes();
         copiedBytes += change * partition.bytesToCopyTo(this);
+    }
+
+    /** False if no replica may move to the other broker's rack. So one search serves all brokers of that rack. */
+    boolean mayGiveToRackOf(BrokerDraft other) {
+        if (!barredRacks.contains(other.rackNumber) && held.stream().noneMatch(each -> each.fitsRack(this, other))) {
+            barredRacks.add(other.rackNumber);
+        }
+        return !barredRacks.contains(other.rackNumber);
+    }
+
+    void forgetBarredRacks() {
+        barredRacks.clear();
     }
 
     /** Returns some of the wanted partitions, if there are any. The next call goes on where this one ends. */

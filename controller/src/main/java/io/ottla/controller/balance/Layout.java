@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The places of a cluster's replicas. Each broker that has a replica is listed. */
 public record Layout(List<Broker> brokers, List<Partition> partitions) {
@@ -22,14 +24,31 @@ public record Layout(List<Broker> brokers, List<Partition> partitions) {
      */
     public record Partition(TopicPartition name, List<Integer> replicas, long bytes) {}
 
-    /** Returns the layout in which a broker's rack is unknown, as it is once the broker is unregistered. */
-    Layout withoutRackOf(int brokerId) {
+    /** Returns the layout in which the racks of these brokers are unknown, as they are once the brokers are unregistered. */
+    public Layout withoutRacksOf(Set<Integer> brokerIds) {
+        return with(brokerIds, old -> new Broker(old.id(), Optional.empty(), old.roomBytes()));
+    }
+
+    /** Returns the layout in which these brokers take no replicas. */
+    Layout closing(Set<Integer> brokerIds) {
+        return with(brokerIds, old -> new Broker(old.id(), old.rack(), Broker.CLOSED));
+    }
+
+    private Layout with(Set<Integer> brokerIds, UnaryOperator<Broker> change) {
         return new Layout(
                 brokers.stream()
-                        .map(old ->
-                                old.id() == brokerId ? new Broker(brokerId, Optional.empty(), old.roomBytes()) : old)
+                        .map(old -> brokerIds.contains(old.id()) ? change.apply(old) : old)
                         .toList(),
                 partitions);
+    }
+
+    /** The partitions of which one rack holds more replicas than the {@link RackLimit}. */
+    public List<Partition> crowded() {
+        RackLimit limit = RackLimit.of(this);
+        return partitions.stream()
+                .filter(each -> limit.mostInOneRack(each.replicas())
+                        > limit.forReplicas(each.replicas().size()))
+                .toList();
     }
 
     /** Returns the layout with the replicas in their new places. The brokers' room stays as it is. */

@@ -49,17 +49,18 @@ final class LeaderSpread {
         while (!queue.isEmpty()) {
             BrokerDraft giver = queue.remove();
             Set<BrokerDraft> takers = offers.get(giver).keySet();
-            for (BrokerDraft taker : takers) {
-                if (reachedFrom.putIfAbsent(taker, giver) == null) {
-                    queue.add(taker);
-                }
-            }
             Optional<BrokerDraft> idle = takers.stream().min(Comparator.comparing(led::get));
             if (idle.isPresent() && led.get(idle.get()) <= led.get(busy) - 2) {
+                reachedFrom.putIfAbsent(idle.get(), giver);
                 for (BrokerDraft taker = idle.get(); !taker.equals(busy); taker = reachedFrom.get(taker)) {
                     handOver(reachedFrom.get(taker), taker);
                 }
                 return true;
+            }
+            for (BrokerDraft taker : takers) {
+                if (reachedFrom.putIfAbsent(taker, giver) == null) {
+                    queue.add(taker);
+                }
             }
         }
         return false;

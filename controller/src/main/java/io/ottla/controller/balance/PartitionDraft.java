@@ -3,16 +3,20 @@ package io.ottla.controller.balance;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** A partition with the brokers that the plan gives it so far. */
 final class PartitionDraft {
     private final Layout.Partition before;
+    private final int rackLimit;
     private final List<BrokerDraft> replicas = new ArrayList<>();
 
-    PartitionDraft(Layout.Partition before) {
+    /** @param rackLimit as in {@link RackLimit} */
+    PartitionDraft(Layout.Partition before, int rackLimit) {
         this.before = before;
+        this.rackLimit = rackLimit;
     }
 
     TopicPartition name() {
@@ -60,8 +64,26 @@ final class PartitionDraft {
                 || (to.rack().isPresent() && replicasInRackOf(to) < replicasInRackOf(from));
     }
 
+    /** True if the broker has a rack, which could take another replica without holding more than it must. */
+    boolean hasPlaceInRackOf(BrokerDraft broker) {
+        return broker.rack().isPresent() && replicasInRackOf(broker) < rackLimit;
+    }
+
+    /** Returns the fullest broker of the racks that hold more replicas than they must. */
+    Optional<BrokerDraft> surplus() {
+        // Of equal brokers, the last one is chosen, so that the leader stays.
+        return replicas.reversed().stream()
+                .filter(broker -> broker.rack().isPresent() && replicasInRackOf(broker) > rackLimit)
+                .max(Comparator.comparingInt(this::replicasInRackOf).thenComparingInt(BrokerDraft::replicas));
+    }
+
+    /** Like {@link #keepsSpread}, but a replica without a rack crowds no rack either. */
+    boolean fitsRack(BrokerDraft from, BrokerDraft to) {
+        return from.rack().isPresent() ? keepsSpread(from, to) : to.rack().isEmpty() || hasPlaceInRackOf(to);
+    }
+
     boolean mayMove(BrokerDraft from, BrokerDraft to) {
-        return !replicas.contains(to) && keepsSpread(from, to) && to.hasRoomFor(this);
+        return !replicas.contains(to) && fitsRack(from, to) && to.hasRoomFor(this);
     }
 
     void add(BrokerDraft broker) {
@@ -73,6 +95,9 @@ final class PartitionDraft {
         replicas.set(replicas.indexOf(from), to);
         from.remove(this);
         to.add(this);
+        if (!from.sharesRackWith(to)) {
+            replicas.forEach(BrokerDraft::forgetBarredRacks);
+        }
     }
 
     void prefer(BrokerDraft leader) {

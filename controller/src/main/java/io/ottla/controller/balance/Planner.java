@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -13,10 +14,12 @@ import java.util.stream.Stream;
  * than it has room for. The same layout gives the same plan.
  */
 public final class Planner {
+    private final Layout layout;
     private final List<BrokerDraft> brokers;
     private final List<PartitionDraft> partitions = new ArrayList<>();
 
     private Planner(Layout layout) {
+        this.layout = layout;
         var racks = layout.brokers().stream().map(Layout.Broker::rack).toList();
         Map<Integer, BrokerDraft> byId = new TreeMap<>();
         layout.brokers()
@@ -25,18 +28,36 @@ public final class Planner {
         List<Layout.Partition> mixed = new ArrayList<>(layout.partitions());
         // Mixes the topics, so that neighbouring partitions are a fair sample of all.
         mixed.sort(Comparator.comparingInt(each -> Integer.reverse(each.name().hashCode())));
+        RackLimit limit = RackLimit.of(layout);
         for (Layout.Partition partition : mixed) {
-            PartitionDraft draft = new PartitionDraft(partition);
+            PartitionDraft draft = new PartitionDraft(
+                    partition, limit.forReplicas(partition.replicas().size()));
             partition.replicas().forEach(id -> draft.add(byId.get(id)));
             partitions.add(draft);
         }
     }
 
-    /** Evens out replicas, bytes and preferred leaders, as far as racks and room allow. */
+    /** Spreads each partition over the racks. Then evens out replicas, bytes and preferred leaders, as far as room allows. */
     public static List<Move> balance(Layout layout) {
         Planner planner = new Planner(layout);
+        planner.spreadOverRacks();
         new ReplicaSpread(planner.brokers).even();
         return planner.finish(planner.partitions);
+    }
+
+    /** A replica for which no other rack has room stays. */
+    private void spreadOverRacks() {
+        Takers takers = new Takers(brokers);
+        for (PartitionDraft partition :
+                largestFirst(partitions.stream().filter(each -> each.surplus().isPresent()))) {
+            for (var from = partition.surplus(); from.isPresent(); from = partition.surplus()) {
+                Optional<BrokerDraft> to = takers.best(partition, partition::hasPlaceInRackOf);
+                if (to.isEmpty()) {
+                    break;
+                }
+                takers.move(partition, from.get(), to.get());
+            }
+        }
     }
 
     /**
@@ -52,49 +73,51 @@ public final class Planner {
     }
 
     /**
-     * Moves all replicas of a broker, and no others.
+     * Moves all replicas of these brokers to the other brokers, and no further replicas.
      *
-     * @throws BalanceException when the broker is unknown, or a replica has no other place
+     * @throws BalanceException when a broker is unknown, or a replica has no other place
      */
-    public static List<Move> drain(Layout layout, int brokerId) {
-        Planner planner = new Planner(layout);
-        BrokerDraft drained = planner.brokers.stream()
-                .filter(broker -> broker.id() == brokerId)
-                .findAny()
-                .orElseThrow(() -> new BalanceException(
-                        "broker " + brokerId + " is not running and has no replicas; the brokers are "
-                                + planner.brokers.stream().map(BrokerDraft::id).toList()));
-        List<PartitionDraft> led = drained.partitions()
-                .filter(each -> each.leader().equals(drained))
+    public static List<Move> drain(Layout layout, Set<Integer> brokerIds) {
+        Planner planner = new Planner(layout.closing(brokerIds));
+        List<BrokerDraft> drained =
+                brokerIds.stream().sorted().map(planner::brokerWith).toList();
+        List<PartitionDraft> led = drained.stream()
+                .flatMap(broker ->
+                        broker.partitions().filter(each -> each.leader().equals(broker)))
                 .toList();
-        for (PartitionDraft partition : largestFirst(drained.partitions())) {
-            List<BrokerDraft> takers = planner.takers(partition, 1).stream()
-                    .filter(taker -> partition.keepsSpread(drained, taker))
+        Takers takers = new Takers(planner.brokers);
+        for (PartitionDraft partition :
+                largestFirst(drained.stream().flatMap(BrokerDraft::partitions).distinct())) {
+            List<BrokerDraft> leaving = partition.replicas().stream()
+                    .filter(broker -> brokerIds.contains(broker.id()))
                     .toList();
-            if (takers.isEmpty()) {
-                throw new BalanceException(
-                        partition.name() + " would be spread less well over the racks; first add a broker to rack "
-                                + drained.rack().orElseThrow() + ", or " + toGiveUpRack(layout, brokerId));
+            for (BrokerDraft from : leaving) {
+                int lacking = leaving.size() - leaving.indexOf(from);
+                BrokerDraft to = takers.best(partition, taker -> partition.keepsSpread(from, taker))
+                        .orElseThrow(() -> planner.noPlace(partition, from, lacking, brokerIds));
+                takers.move(partition, from, to);
             }
-            partition.move(drained, best(partition, takers));
         }
         return planner.finish(led);
     }
 
-    /**
-     * Tells how a drain goes on without the broker's rack.
-     *
-     * @throws BalanceException when it would be refused even then
-     */
-    private static String toGiveUpRack(Layout layout, int brokerId) {
-        drain(layout.withoutRackOf(brokerId), brokerId);
-        boolean hasOnlyReplica =
-                layout.partitions().stream().anyMatch(each -> each.replicas().equals(List.of(brokerId)));
-        return hasOnlyReplica
-                ? "copy the partitions that only broker " + brokerId + " has, by 'ottla balance --replicas 2 --apply',"
-                        + " and run this command again to learn how to give that rack up"
-                : "stop broker " + brokerId + " and run 'ottla kafka-cluster unregister --id " + brokerId
-                        + "' to give that rack up";
+    private BrokerDraft brokerWith(int id) {
+        return brokers.stream()
+                .filter(broker -> broker.id() == id)
+                .findAny()
+                .orElseThrow(() -> new BalanceException("broker " + id
+                        + " is not running and has no replicas; the brokers are "
+                        + brokers.stream().map(BrokerDraft::id).toList()));
+    }
+
+    /** Advises giving up racks only if the drain then works. Otherwise that drain throws its own reason. */
+    private BalanceException noPlace(PartitionDraft partition, BrokerDraft from, int wanted, Set<Integer> drained) {
+        if (takers(partition, wanted, drained).stream().anyMatch(taker -> partition.keepsSpread(from, taker))) {
+            return noRoom(partition);
+        }
+        drain(layout.withoutRacksOf(drained), drained);
+        return new BalanceException(partition.name() + " would be spread less well over the racks; first add a broker"
+                + " to rack " + from.rack().orElseThrow() + ", or accept that by 'ottla drain --fewer-racks'");
     }
 
     /**
@@ -106,10 +129,15 @@ public final class Planner {
         Planner planner = new Planner(layout);
         List<PartitionDraft> raised = largestFirst(planner.partitions.stream()
                 .filter(each -> topics.contains(each.topic()) && each.replicas().size() < replicas));
+        Takers takers = new Takers(planner.brokers);
         for (PartitionDraft partition : raised) {
             while (partition.replicas().size() < replicas) {
-                int lacking = replicas - partition.replicas().size();
-                partition.add(best(partition, planner.takers(partition, lacking)));
+                Optional<BrokerDraft> to = takers.best(partition, any -> true);
+                if (to.isEmpty()) {
+                    planner.takers(partition, replicas - partition.replicas().size(), Set.of());
+                    throw noRoom(partition);
+                }
+                takers.add(partition, to.get());
             }
         }
         return planner.finish(raised);
@@ -121,10 +149,14 @@ public final class Planner {
                 .toList();
     }
 
-    /** Returns the brokers that could get a replica of the partition, at least {@code wanted}. */
-    private List<BrokerDraft> takers(PartitionDraft partition, int wanted) {
+    /**
+     * Returns the brokers that could get a replica of the partition, if they had room.
+     *
+     * @throws BalanceException when they are fewer than {@code wanted}
+     */
+    private List<BrokerDraft> takers(PartitionDraft partition, int wanted, Set<Integer> drained) {
         List<BrokerDraft> others = brokers.stream()
-                .filter(broker -> !partition.replicas().contains(broker))
+                .filter(broker -> !partition.replicas().contains(broker) && !drained.contains(broker.id()))
                 .toList();
         List<BrokerDraft> takers = others.stream().filter(BrokerDraft::isOpen).toList();
         int lacking = wanted - takers.size();
@@ -142,14 +174,9 @@ public final class Planner {
         return takers;
     }
 
-    private static BrokerDraft best(PartitionDraft partition, List<BrokerDraft> takers) {
-        return takers.stream()
-                .filter(taker -> taker.hasRoomFor(partition))
-                .min(Comparator.comparingInt(partition::replicasInRackOf)
-                        .thenComparingInt(BrokerDraft::replicas)
-                        .thenComparingLong(BrokerDraft::bytes))
-                .orElseThrow(() -> new BalanceException("no broker that may take " + partition.name()
-                        + " has room for its " + partition.bytes() + " bytes; free some disk space, or add a broker"));
+    private static BalanceException noRoom(PartitionDraft partition) {
+        return new BalanceException("no broker that may take " + partition.name() + " has room for its "
+                + partition.bytes() + " bytes; free some disk space, or add a broker");
     }
 
     private List<Move> finish(List<PartitionDraft> mayChangeLeader) {

@@ -76,7 +76,7 @@ final class ReplicaSpread {
     /** Prefers a replica that moves anyway, then a topic that the taker lacks, then a size that evens out the bytes. */
     private static boolean move(BrokerDraft from, BrokerDraft to) {
         int gap = from.replicas() - to.replicas();
-        if (gap < 2) {
+        if (gap < 2 || !to.isOpen() || !from.mayGiveToRackOf(to)) {
             return false;
         }
         long idealBytes = (from.bytes() - to.bytes()) / gap;
@@ -92,7 +92,9 @@ final class ReplicaSpread {
     /** Exchanges a large replica for the taker's smallest. */
     private static boolean swap(BrokerDraft from, BrokerDraft to, double gapShare) {
         long gap = from.bytes() - to.bytes();
-        if (gap <= gapShare * Math.max(from.bytes(), BROKER_BYTES_MIN)) {
+        if (gap <= gapShare * Math.max(from.bytes(), BROKER_BYTES_MIN)
+                || !from.mayGiveToRackOf(to)
+                || !to.mayGiveToRackOf(from)) {
             return false;
         }
         Optional<PartitionDraft> small = smallestMovable(to, from);

@@ -2,8 +2,8 @@
  * Plans moves of replicas. Pure arithmetic, which knows neither the protocol nor the cluster's image.
  *
  * <pre>
- *   Layout ──► Planner ──► moves ──► Steps
- *                 │ ReplicaSpread and LeaderSpread change a draft: BrokerDraft, PartitionDraft
+ *   Layout ──► Planner ──► moves ──► MoveQueue
+ *                 │ Takers, ReplicaSpread and LeaderSpread change a draft: BrokerDraft, PartitionDraft
  * </pre>
  */
 package io.ottla.controller.balance;

@@ -6,9 +6,12 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -23,13 +26,17 @@ class RandomClustersTest {
 
     /**
      * Without racks, each plan meets the bound. Racks can force a detour over a third broker, which only the slower
-     * bound of {@link FewestCopies} knows of. Sizes are too small for swaps.
+     * bound of {@link FewestCopies} knows of. Sizes are too small for swaps, and the partitions are spread over the racks
+     * already.
      */
     @Test
     @Seeded(500)
     void brokersBecomeEvenWithAtMostATenthMoreMovesThanTheLowerBound(Seeds seeds) {
         seeds.forEach(seed -> {
-            Layout layout = cluster(new Random(seed), MB, Long.MAX_VALUE);
+            Layout any = cluster(new Random(seed), MB, Long.MAX_VALUE);
+            List<Layout.Partition> spread = new ArrayList<>(any.partitions());
+            spread.removeAll(any.crowded());
+            Layout layout = new Layout(any.brokers(), spread);
             List<Move> moves = Planner.balance(layout);
             Layout after = layout.after(moves);
             assertRules(layout, moves);
@@ -69,6 +76,36 @@ class RandomClustersTest {
         return bound;
     }
 
+    /** The best spread is found by trying all choices of brokers. */
+    @Test
+    @Seeded(200)
+    void eachPartitionEndsWithAsFewReplicasInOneRackAsPossible(Seeds seeds) {
+        seeds.forEach(seed -> {
+            Layout layout = cluster(new Random(seed), MB, Long.MAX_VALUE);
+            Map<Integer, Long> best = new HashMap<>();
+            for (int choice = 1; choice < 1 << layout.brokers().size(); choice++) {
+                if (Integer.bitCount(choice) <= 3) {
+                    List<Integer> ids =
+                            BitSet.valueOf(new long[] {choice}).stream().boxed().toList();
+                    best.merge(ids.size(), mostInOneRack(layout, ids), Math::min);
+                }
+            }
+
+            List<Move> moves = Planner.balance(layout);
+
+            assertRules(layout, moves);
+            assertThat(layout.after(moves).partitions())
+                    .allMatch(each -> mostInOneRack(layout, each.replicas())
+                            == best.get(each.replicas().size()));
+        });
+    }
+
+    private static long mostInOneRack(Layout layout, List<Integer> ids) {
+        return Collections.max(ids.stream()
+                .collect(Collectors.groupingBy(id -> layout.brokers().get(id).rack(), Collectors.counting()))
+                .values());
+    }
+
     @Test
     @Seeded(200)
     void largePartitionsOverfillNoDisk(Seeds seeds) {
@@ -96,7 +133,7 @@ class RandomClustersTest {
                     old.brokers().size(), old.brokers().getFirst().rack(), Long.MAX_VALUE);
             Layout layout = new Layout(
                     Stream.concat(old.brokers().stream(), Stream.of(spare)).toList(), old.partitions());
-            List<Move> moves = Planner.drain(layout, 0);
+            List<Move> moves = Planner.drain(layout, Set.of(0));
             assertRules(layout, moves);
             assertThat(moves)
                     .allMatch(move -> move.from().contains(0) && move.added().size() == 1);
@@ -119,7 +156,7 @@ class RandomClustersTest {
                 assertThat(moves)
                         .allMatch(move -> fresh.containsAll(move.added())
                                 && move.from().stream().filter(fresh::contains).allMatch(move.to()::contains));
-                layout = layout.after(Steps.of(moves).getFirst());
+                layout = layout.after(new MoveQueue(moves).next());
                 moves = Planner.fill(layout, fresh);
             }
         });

@@ -74,7 +74,9 @@ final class ReachWiring implements BrokerPart {
         List<Sign> signs = new ArrayList<>();
         watch.ifPresent(known -> known.unreached().forEach(id -> {
             signs.add(Sign.ofBroker(Sign.Type.UNREACHED, id, known.describe(id)));
-            if (known.losesLargePackets(id)) {
+            if (known.isLate(id)) {
+                signs.add(Sign.ofBroker(Sign.Type.ANSWERS_LATE, id, ""));
+            } else if (known.losesLargePackets(id)) {
                 signs.add(Sign.ofBroker(Sign.Type.LARGE_PACKETS_LOST, id, ""));
             }
         }));

@@ -29,6 +29,8 @@ final class BalanceProgram extends ClientCommand {
     private static final String KEEP_FREE = "--keep-free";
     private static final String REPLICAS = "--replicas";
     private static final String TOPIC = "--topic";
+    private static final String RACK = "--rack";
+    private static final String FEWER_RACKS = "--fewer-racks";
 
     BalanceProgram(PrintStream out, PrintStream err) {
         super(out, err);
@@ -40,7 +42,8 @@ final class BalanceProgram extends ClientCommand {
     }
 
     private static CommandSpec balance() {
-        return command("Shows how leaders, replicas and bytes are spread, and the moves that even them out.")
+        return command(
+                        "Shows the moves that spread partitions over the racks, and even out leaders, replicas and bytes.")
                 .addOption(number(
                         REPLICAS,
                         "COUNT",
@@ -56,13 +59,22 @@ final class BalanceProgram extends ClientCommand {
     }
 
     private static CommandSpec drain() {
-        return command("Shows the moves that empty a broker. With --apply, it also cordons the broker.")
+        return command("Shows the moves that empty brokers. With --apply, it also cordons the brokers.")
                 .addPositional(PositionalParamSpec.builder()
                         .paramLabel("ID")
-                        .description("The broker's node.id.")
-                        .index("0")
-                        .required(true)
-                        .type(int.class)
+                        .description("The node.id of each broker.")
+                        .index("0..*")
+                        .arity("0..*")
+                        .type(List.class)
+                        .auxiliaryTypes(Integer.class)
+                        .splitRegex(",")
+                        .build())
+                .addOption(CommandLineModel.option(RACK, "NAME", "Drains all brokers with this broker.rack.")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .build())
+                .addOption(OptionSpec.builder(FEWER_RACKS)
+                        .description("Accepts that partitions end up in fewer racks.")
                         .build());
     }
 
@@ -107,8 +119,14 @@ final class BalanceProgram extends ClientCommand {
     }
 
     private static Goal goal(ParseResult parsed) {
-        if (parsed.hasMatchedPositional(0)) {
-            return new Goal.Drain(parsed.matchedPositionalValue(0, 0));
+        if (parsed.commandSpec().findOption(RACK) != null) {
+            if (!parsed.hasMatchedPositional(0) && !parsed.hasMatchedOption(RACK)) {
+                throw new ParameterException(parsed.commandSpec().commandLine(), "give the ID of a broker, or " + RACK);
+            }
+            return new Goal.Drain(
+                    parsed.matchedPositionalValue(0, List.of()),
+                    parsed.matchedOptionValue(RACK, List.of()),
+                    parsed.matchedOptionValue(FEWER_RACKS, false));
         }
         if (parsed.hasMatchedOption(REPLICAS)) {
             return new Goal.Raise(
@@ -133,8 +151,10 @@ final class BalanceProgram extends ClientCommand {
             Plan plan = parsed.matchedOptionValue(APPLY, false) && !parsed.matchedOptionValue(DRY_RUN, false)
                     ? balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class))
                     : balancer.show(goal);
-            if (goal instanceof Goal.Drain drain && cluster.running().containsKey(drain.brokerId())) {
-                warnOfSavedRecords(connections, drain.brokerId());
+            if (goal instanceof Goal.Drain drain) {
+                drain.brokersIn(plan.before().layout()).stream()
+                        .filter(cluster.running()::containsKey)
+                        .forEach(id -> warnOfSavedRecords(connections, id));
             }
             output.json(plan::toJson);
             return ExitCode.OK;

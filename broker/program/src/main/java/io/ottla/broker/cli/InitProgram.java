@@ -23,7 +23,9 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +35,7 @@ import picocli.CommandLine.ParseResult;
 /** The command {@code ottla init}: writes the files of a secured cluster, adds hosts, and renews certificates. */
 final class InitProgram extends Command {
     private static final String HOSTS = "--hosts";
+    private static final String RACKS = "--racks";
     private static final String OUT = "--out";
     private static final String ADD = "--add";
     private static final String RENEW = "--renew";
@@ -43,8 +46,8 @@ final class InitProgram extends Command {
     private static final String NAME = "--name";
 
     /** Each option, followed by those that make no sense with it. */
-    private static final List<List<String>> EXCLUSIONS =
-            List.of(List.of(ADD, HOSTS, RENEW, PORT, NAME), List.of(RENEW, PORT, NAME), List.of(CERTIFICATES, DAYS));
+    private static final List<List<String>> EXCLUSIONS = List.of(
+            List.of(ADD, HOSTS, RENEW, PORT, NAME), List.of(RENEW, PORT, NAME, RACKS), List.of(CERTIFICATES, DAYS));
 
     private static final int DAYS_DEFAULT = 365;
     private static final int DAYS_MAX = 3_650;
@@ -69,6 +72,7 @@ final class InitProgram extends Command {
                 .footer(
                         "%nExamples:",
                         "  ottla init --hosts one,two,three --out prod",
+                        "  ottla init --hosts one,two,three --racks a,b,c --out prod",
                         "  ottla init --add four --out prod",
                         "  ottla init --renew --out prod");
         Stream.of(
@@ -77,6 +81,13 @@ final class InitProgram extends Command {
                                 .type(Path.class)
                                 .required(true),
                         hostsOption(ADD, "Writes the folders of further brokers."),
+                        CommandLineModel.option(
+                                        RACKS,
+                                        "NAME",
+                                        "The rack or zone of each host, in the order of --hosts or --add.")
+                                .type(List.class)
+                                .auxiliaryTypes(String.class)
+                                .splitRegex(","),
                         OptionSpec.builder(RENEW)
                                 .description("Renews the certificates of all hosts, or of those in --hosts."),
                         CommandLineModel.option(
@@ -126,7 +137,7 @@ final class InitProgram extends Command {
             if (isNew) {
                 create(parsed, setup, source, report);
             } else if (parsed.hasMatchedOption(ADD)) {
-                report.added(setup.add(hosts(parsed, ADD), source));
+                report.added(setup.add(hosts(parsed, ADD), racks(parsed, ADD), source));
             } else {
                 report.renewed(setup.renew(parsed.hasMatchedOption(HOSTS) ? hosts(parsed, HOSTS) : List.of(), source));
             }
@@ -160,6 +171,21 @@ final class InitProgram extends Command {
         return given.stream().map(String::strip).map(CoveredHosts::normalised).toList();
     }
 
+    /** Returns the rack of each host of an option; empty if none are given. */
+    private static Map<String, String> racks(ParseResult parsed, String option) {
+        List<String> hosts = hosts(parsed, option);
+        List<String> names = parsed.matchedOptionValue(RACKS, List.of());
+        if (parsed.hasMatchedOption(RACKS) && names.size() != hosts.size()) {
+            throw new SettingsException(RACKS + " needs one name for each host of " + option + ": " + hosts.size()
+                    + ", and not " + names.size());
+        }
+        Map<String, String> racks = new HashMap<>();
+        for (int index = 0; index < names.size(); index++) {
+            racks.put(hosts.get(index), names.get(index).strip());
+        }
+        return racks;
+    }
+
     private CertificateSource source(ParseResult parsed, Setup setup) throws IOException, GeneralSecurityException {
         if (parsed.hasMatchedOption(CERTIFICATES)) {
             Optional<Path> file = CommandLineModel.value(parsed, PASSWORD_FILE, Path.class);
@@ -183,12 +209,11 @@ final class InitProgram extends Command {
 
     private void create(ParseResult parsed, Setup setup, CertificateSource source, InitReport report)
             throws IOException, GeneralSecurityException {
-        List<String> hosts = hosts(parsed, HOSTS);
-        Roster roster = new Roster(
+        Roster roster = Roster.founding(
                 Ids.random(new SecureRandom()).toString(),
-                hosts,
-                hosts.size(),
-                parsed.matchedOptionValue(PORT, PORT_DEFAULT));
+                hosts(parsed, HOSTS),
+                parsed.matchedOptionValue(PORT, PORT_DEFAULT),
+                racks(parsed, HOSTS));
         Path settings = setup.adminSettings();
         String name = parsed.matchedOptionValue(
                 NAME, String.valueOf(settings.getParent().getFileName()));
@@ -201,6 +226,8 @@ final class InitProgram extends Command {
         List<Member> members = setup.create(roster, source);
         if (!roster.survivesAFailure()) {
             complain("a cluster needs three hosts to survive the failure of one");
+        } else if (roster.hasTooFewRacks()) {
+            complain("a cluster needs three racks to survive the loss of one");
         }
         report.created(members, profile, store(profile, settings));
     }

@@ -55,7 +55,8 @@ record InitReport(Path folder, Output output) {
     private void list(String heading, List<Member> members) {
         output.text(List.of(heading));
         output.text(members.stream()
-                .map(each -> "  node " + each.nodeId() + " in " + path(each.host()) + ", certified until "
+                .map(each -> "  node " + each.nodeId() + " in " + path(each.host())
+                        + each.rack().map(", rack "::concat).orElse("") + ", certified until "
                         + LocalDate.ofInstant(each.certificate().validUntil(), ZoneOffset.UTC) + " by "
                         + each.certificate().origin())
                 .toList());
@@ -74,6 +75,7 @@ record InitReport(Path folder, Output output) {
                         each -> new JsonObject()
                                 .put("id", each.nodeId())
                                 .put("host", each.host())
+                                .put("rack", each.rack().orElse(null))
                                 .put("folder", folder.resolve(each.host()).toString())
                                 .put(
                                         "validUntilMs",

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.connect.Surveyor;
+import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Kind;
@@ -26,11 +27,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
-/** The command {@code ottla status}: tells how a cluster is, or if a node may stop. */
+/** The command {@code ottla status}: tells how a cluster is, or if some nodes may stop. */
 final class StatusProgram extends ClientCommand {
     private static final String WATCH = "--watch";
     private static final String IGNORE = "--ignore";
     private static final String MAY_STOP = "--may-stop";
+    private static final String MAY_STOP_RACK = "--may-stop-rack";
     private static final String WAIT = "--wait";
 
     /** The options that printed commands repeat. The launcher has turned a profile into them. */
@@ -67,10 +69,20 @@ final class StatusProgram extends ClientCommand {
                         .splitRegex(",")
                         .converters(StatusProgram::kind)
                         .build())
-                .addOption(CommandLineModel.option(MAY_STOP, "ID", "Tells if this node can stop without an outage.")
-                        .type(Integer.class)
+                .addOption(CommandLineModel.option(
+                                MAY_STOP,
+                                "ID",
+                                "Tells if these nodes, separated by commas, can stop together without an outage.")
+                        .type(List.class)
+                        .auxiliaryTypes(Integer.class)
+                        .splitRegex(",")
                         .build())
-                .addOption(flag(WAIT, "With --may-stop: waits until it can."));
+                .addOption(CommandLineModel.option(
+                                MAY_STOP_RACK, "NAME", "Like --may-stop, for all brokers with this broker.rack.")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .build())
+                .addOption(flag(WAIT, "With --may-stop: waits until they can."));
     }
 
     private static OptionSpec flag(String name, String description) {
@@ -97,23 +109,31 @@ final class StatusProgram extends ClientCommand {
 
     @Override
     int execute(ParseResult parsed) throws InterruptedException {
-        Optional<Integer> nodeId = CommandLineModel.value(parsed, MAY_STOP, Integer.class);
-        if (parsed.hasMatchedOption(nodeId.isPresent() ? WATCH : WAIT)) {
+        var nodes = new StopCheck.Nodes(
+                parsed.matchedOptionValue(MAY_STOP, List.of()), parsed.matchedOptionValue(MAY_STOP_RACK, List.of()));
+        boolean isStop = parsed.hasMatchedOption(MAY_STOP) || parsed.hasMatchedOption(MAY_STOP_RACK);
+        if (parsed.hasMatchedOption(isStop ? WATCH : WAIT)) {
             throw new ParameterException(
                     parsed.commandSpec().commandLine(),
-                    nodeId.isPresent()
-                            ? MAY_STOP + " takes " + WAIT + ", and not " + WATCH
-                            : WAIT + " needs " + MAY_STOP);
+                    isStop ? MAY_STOP + " takes " + WAIT + ", and not " + WATCH : WAIT + " needs " + MAY_STOP);
+        }
+        if (isStop && nodes.ids().isEmpty() && nodes.racks().isEmpty()) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), MAY_STOP + " needs the id of a node");
         }
         Run run = new Run(parsed);
         try {
-            if (nodeId.isPresent()) {
-                return run.mayStop(nodeId.get(), parsed.hasMatchedOption(WAIT));
+            if (isStop) {
+                return run.mayStop(nodes, parsed.hasMatchedOption(WAIT));
             }
             return parsed.hasMatchedOption(WATCH) ? run.watch() : run.once();
         } catch (IOException e) {
-            output.json(() ->
-                    nodeId.isPresent() ? unanswered(e).put("node", nodeId.get()).put("mayStop", false) : unanswered(e));
+            output.json(() -> isStop
+                    ? unanswered(e)
+                            .putKnown(
+                                    "node",
+                                    nodes.ids().stream().min(Integer::compare).orElse(-1))
+                            .put("mayStop", false)
+                    : unanswered(e));
             return fail(UNKNOWN, e.getMessage());
         }
     }
@@ -182,31 +202,30 @@ final class StatusProgram extends ClientCommand {
             }
         }
 
-        int mayStop(int nodeId, boolean waits) throws IOException, InterruptedException {
+        int mayStop(StopCheck.Nodes nodes, boolean waits) throws IOException, InterruptedException {
             // A wrong address or login fails at once. Later, brokers may be silent because they restart.
-            Optional<StopCheck> check = check(nodeId);
-            while (waits && check.filter(StopCheck::isWorthWaiting).isPresent()) {
-                if (isNews(gist(check.get().obstacles(), check.get().gaps()))) {
-                    Finding first = check.get().obstacles().getFirst();
+            for (ClusterState state = surveyor.survey(Survey.Purpose.STOP); ; state = nextState()) {
+                Optional<String> lack = nodes.lackIn(state);
+                if (lack.isPresent()) {
+                    return fail(ExitCode.WRONG_USE, lack.get());
+                }
+                StopCheck check = StopCheck.of(state, nodes, ignored);
+                if (!waits || !check.isWorthWaiting()) {
+                    return tell(check);
+                }
+                if (isNews(gist(check.obstacles(), check.gaps()))) {
+                    Finding first = check.obstacles().getFirst();
                     say("Waiting: " + first.sentence() + ". " + first.cause());
                 }
-                check = nextCheck(nodeId);
             }
-            return check.map(this::tell)
-                    .orElseGet(
-                            () -> fail(ExitCode.WRONG_USE, "the cluster has no broker or voter with the id " + nodeId));
-        }
-
-        private Optional<StopCheck> check(int nodeId) throws IOException, InterruptedException {
-            return StopCheck.of(surveyor.survey(Survey.Purpose.STOP), nodeId, ignored);
         }
 
         /** Asks until a broker answers. */
-        private Optional<StopCheck> nextCheck(int nodeId) throws InterruptedException {
+        private ClusterState nextState() throws InterruptedException {
             while (true) {
                 ClientClock.REAL.sleep(WAIT_PAUSE_MS);
                 try {
-                    return check(nodeId);
+                    return surveyor.survey(Survey.Purpose.STOP);
                 } catch (IOException e) {
                     complainOnce(e);
                 }

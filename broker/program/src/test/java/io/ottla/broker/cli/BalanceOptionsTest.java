@@ -12,7 +12,8 @@ class BalanceOptionsTest {
     @ParameterizedTest
     @CsvSource({
         "drain, ID",
-        "drain 1 2, unexpected argument",
+        "drain 1 two, two",
+        "balance 1, unexpected argument",
         "balance --throttle 0, from 1 on",
         "balance --throttle 10M, not a number of bytes",
         "balance --keep-free 101, from 0 to 100",

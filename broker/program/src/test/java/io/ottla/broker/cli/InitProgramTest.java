@@ -170,4 +170,28 @@ class InitProgramTest {
     void aMistakeIsNamed(String options, String message) throws Exception {
         assertThat(site.refusal(options)).contains(message);
     }
+
+    @Test
+    void theControllersLieInThreeRacksAndAnAddedHostNeedsARack() throws Exception {
+        assertThat(site.refusal("--hosts one,two --racks a")).contains("one name for each host");
+        assertThat(site.refusal("--hosts one --racks a=b")).contains("not the name of a rack");
+        assertThat(site.succeed("--hosts a1,a2,b1,b2,c1 --racks a,a,b,b,c").err())
+                .isEmpty();
+
+        assertThat(site.refusal("--add c2")).contains("racks a, b, c; give --racks");
+        assertThat(site.run("--add c2 --racks c --json").json().toString()).contains("rack=c");
+
+        for (String host : List.of("a1", "a2", "b1", "b2", "c1", "c2")) {
+            assertThat(site.files().get(host + "/server.properties").lines())
+                    .contains(
+                            "broker.rack=" + host.charAt(0),
+                            "process.roles=broker" + (host.endsWith("1") ? ",controller" : ""),
+                            "controller.quorum.bootstrap.servers=a1:9093,b1:9093,c1:9093");
+        }
+    }
+
+    @Test
+    void twoRacksWorkWithAWarning() {
+        assertThat(site.succeed(THREE + " --racks a,b,b").err()).contains("three racks");
+    }
 }

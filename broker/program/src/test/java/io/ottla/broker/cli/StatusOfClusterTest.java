@@ -3,9 +3,6 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -49,15 +46,7 @@ class StatusOfClusterTest {
             StatusRun.until(1, "This concerns shared-0. Broker 3 is down.", servers, "--may-stop=1");
 
             cluster.control().broker(3).restore();
-            String command = StatusRun.until(1, "WARNING: 1 topic with a single replica", servers, ANY_DISK)
-                    .lines()
-                    .filter(line -> line.startsWith("    ottla "))
-                    .findFirst()
-                    .orElseThrow();
-            PrintStream unread = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-            assertThat(new BalanceProgram(unread, unread)
-                            .run(command.replace("    ottla ", "").split(" ", -1)))
-                    .isZero();
+            follow(StatusRun.until(1, "WARNING: 1 topic with a single replica", servers, ANY_DISK));
             assertThat(StatusRun.until(0, "All is well: 3 brokers, 2 topics, 0 groups", servers, ANY_DISK))
                     .doesNotContain("Not seen");
         }
@@ -103,6 +92,46 @@ class StatusOfClusterTest {
             assertThat(StatusRun.until(2, "no answer comes in time", cluster.bootstrapServers(), "--json"))
                     .startsWith("{\"level\":\"bad\"")
                     .contains("\"node\":1");
+        }
+    }
+
+    /** Runs the first command that a status has printed, and returns its output. */
+    private static String follow(String status) {
+        String command = status.lines()
+                .filter(line -> line.startsWith("    ottla "))
+                .findFirst()
+                .orElseThrow();
+        CommandRun run = CommandRun.of(
+                BalanceProgram::new, command.replace("    ottla ", "").split(" ", -1));
+        assertThat(run.exitCode()).as("%s", run).isZero();
+        return run.out();
+    }
+
+    @Test
+    void thePrintedCommandsSpreadAPartitionAndGiveUpADeadRack() throws Exception {
+        try (OttlaCluster cluster = OttlaCluster.start(
+                List.of(0, 0, 0, 0, 0), (id, settings) -> settings.set("broker.rack", "r" + (id + 1) / 2))) {
+            String servers = cluster.bootstrapServers();
+            create(cluster, new NewTopic("crowded", Map.of(0, List.of(1, 2, 3))));
+            StatusRun.until(1, "WARNING: 1 partition would not survive the loss of a rack", servers, ANY_DISK);
+            StatusRun.until(2, "the racks are [r1, r2, r3]", servers, "--may-stop-rack=r4");
+
+            follow(StatusRun.until(1, "no-spare-replica", servers, "--may-stop-rack=r1", "--wait"));
+            StatusRun.until(0, "All is well", servers, ANY_DISK);
+            StatusRun.until(0, "\"node\":1,\"nodes\":[1,2],\"mayStop\":true", servers, "--may-stop=2,1", "--json");
+
+            cluster.control().broker(1).kill();
+            cluster.control().broker(2).kill();
+            String status = StatusRun.until(
+                    2, "BAD: Rack r1 is down (and 1 more problem)", servers, ANY_DISK, "--ignore=broker-silent");
+            assertThat(status).contains("under-replicated", "1 with a leader");
+
+            assertThat(follow(status)).contains("Broker 1 has no replicas", "Broker 2 has no replicas");
+            StatusRun.until(2, "1 with all replicas in sync", servers);
+
+            cluster.control().broker(1).restore();
+            cluster.control().broker(2).restore();
+            StatusRun.until(0, "5 of 5 running; 3 racks", servers, ANY_DISK, "--ignore=replicas-share-rack");
         }
     }
 }

@@ -30,7 +30,8 @@ public final class Configs {
     public enum Edit {
         SET(0),
         DELETE(1),
-        APPEND(2);
+        APPEND(2),
+        SUBTRACT(3);
 
         private final byte code;
 

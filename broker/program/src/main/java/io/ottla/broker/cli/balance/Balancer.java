@@ -4,6 +4,7 @@ import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
+import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
@@ -12,6 +13,7 @@ import io.ottla.controller.balance.Planner;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Plans the moves to a goal, and shows or makes them. */
 public final class Balancer {
-    /** Lets another command that still runs begin its next step, so that this one waits for all its steps. */
+    /** Lets another command that still runs begin its next moves, so that this one waits for all its moves. */
     private static final long YIELD_MS = 3_000;
 
     private final ClusterAdmin cluster;
@@ -46,6 +48,7 @@ public final class Balancer {
         if (!moves.isEmpty()) {
             out.accept("Nothing was changed. Add --apply to make these moves.");
         }
+        warnOfCrowding(goal, now, moves);
         return new Plan(Plan.State.PLANNED, now, moves);
     }
 
@@ -60,13 +63,13 @@ public final class Balancer {
             clock.sleep(YIELD_MS);
             now = mover.snapshot();
         }
-        if (goal instanceof Goal.Drain drain) {
-            mover.preventFilling(drain.brokerId());
+        Set<Integer> drained = drainedBy(goal, now);
+        for (int id : drained) {
+            mover.preventFilling(id);
         }
         while (!now.moving().isEmpty()) {
             List<Move> contrary = now.moving().stream()
-                    .filter(move ->
-                            goal instanceof Goal.Drain drain && move.added().contains(drain.brokerId()))
+                    .filter(move -> !Collections.disjoint(move.added(), drained))
                     .toList();
             if (contrary.isEmpty()) {
                 out.accept("Going on with the moves that are under way: "
@@ -74,7 +77,8 @@ public final class Balancer {
                         + (bytesPerSecond.isEmpty() ? " They keep their rate; --throttle sets another." : ""));
                 mover.resume(now.moving());
             } else {
-                out.accept("Cancelling the moves to this broker: " + contrary.size() + ".");
+                out.accept(
+                        "Cancelling the moves to " + Words.numbered("broker", drained) + ": " + contrary.size() + ".");
                 mover.cancel(contrary);
             }
             clock.sleep(YIELD_MS);
@@ -83,32 +87,54 @@ public final class Balancer {
         }
         mover.removeThrottle();
         List<Move> moves = plan(goal, now);
-        if (goal instanceof Goal.Drain drain) {
-            if (needsCordon(now, drain.brokerId())) {
-                mover.cordon(drain.brokerId());
-            }
+        if (goal instanceof Goal.Drain) {
+            // A broker may have joined the rack during the wait.
+            Set<Integer> emptied = drainedBy(goal, now);
+            mover.cordon(toCordon(now, emptied));
             mover.make(moves);
-            confirmEmpty(drain.brokerId());
+            confirmEmpty(emptied);
         } else if (!moves.isEmpty()) {
             mover.make(moves);
             out.accept("Done.");
         }
+        warnOfCrowding(goal, now, moves);
         return new Plan(Plan.State.DONE, now, moves);
     }
 
+    private static Set<Integer> drainedBy(Goal goal, Snapshot now) {
+        return goal instanceof Goal.Drain drain ? drain.brokersIn(now.layout()) : Set.of();
+    }
+
+    /** Comes last, so that nobody takes "Done" or "Nothing to do" for a cluster that survives the loss of a rack. */
+    private void warnOfCrowding(Goal goal, Snapshot now, List<Move> moves) {
+        List<Layout.Partition> crowded =
+                goal instanceof Goal.Even ? now.layout().after(moves).crowded() : List.of();
+        if (!crowded.isEmpty()) {
+            out.accept("Still not spread over the racks: "
+                    + Words.firstOf(crowded.getFirst().name(), crowded.size())
+                    + ". The other racks lack room; free disk space or add a broker there, and run the command again.");
+        }
+    }
+
     /** Only a running broker takes settings, and a cluster needs one that is open to create topics. */
-    private static boolean needsCordon(Snapshot now, int brokerId) {
+    private static List<Integer> toCordon(Snapshot now, Set<Integer> drained) {
         List<Integer> open = now.layout().brokers().stream()
                 .filter(broker -> broker.roomBytes() != Layout.Broker.CLOSED)
                 .map(Layout.Broker::id)
                 .toList();
-        return open.contains(brokerId) && open.size() > 1;
+        return open.stream()
+                .filter(drained::contains)
+                .limit(Math.max(0, open.size() - 1))
+                .toList();
     }
 
     private List<Move> plan(Goal goal, Snapshot now) {
         List<Move> moves = switch (goal) {
             case Goal.Even even -> even(now);
-            case Goal.Drain drain -> Planner.drain(now.layout(), drain.brokerId());
+            case Goal.Drain drain -> {
+                Set<Integer> ids = drain.brokersIn(now.layout());
+                yield Planner.drain(drain.acceptsFewerRacks() ? now.layout().withoutRacksOf(ids) : now.layout(), ids);
+            }
             case Goal.Raise raise ->
                 Planner.raise(now.layout(), chosen(raise.topics(), now.topics()), raise.replicas());
         };
@@ -132,32 +158,29 @@ public final class Balancer {
     }
 
     private List<Move> even(Snapshot now) {
-        List<Integer> missed = now.absent().stream()
-                .filter(id -> now.layout().partitions().stream()
-                        .anyMatch(each -> each.replicas().contains(id)))
+        List<Integer> missed = now.layout().partitions().stream()
+                .flatMap(each -> each.replicas().stream())
+                .filter(now.absent()::contains)
+                .distinct()
+                .sorted()
                 .toList();
         if (!missed.isEmpty()) {
             throw new BalanceException("the brokers " + missed + " have replicas and are not running; start them"
-                    + adviceOnDrains(now, missed));
+                    + adviceOnDrain(now, missed));
         }
         return now.withElections(Planner.balance(now.layout()));
     }
 
-    /** Plans the drains of these brokers, one after the other, and advises them only if all would work. */
-    private String adviceOnDrains(Snapshot now, List<Integer> brokerIds) {
-        Layout layout = now.layout();
+    /** Plans the drain of these brokers, and advises it only if it would work. */
+    private String adviceOnDrain(Snapshot now, List<Integer> brokerIds) {
         try {
-            for (int id : brokerIds) {
-                List<Move> moves = Planner.drain(layout, id);
-                checkLeaders(now, moves);
-                layout = layout.after(moves);
-            }
+            checkLeaders(now, Planner.drain(now.layout(), Set.copyOf(brokerIds)));
         } catch (BalanceException refused) {
             return ". They cannot be drained yet: " + refused.getMessage();
         }
-        return brokerIds.stream()
-                .map(id -> "'ottla drain " + id + " --apply " + cluster.bootstrapOption() + "'")
-                .collect(Collectors.joining(" and ", ", or empty them by ", ""));
+        return ", or empty them by 'ottla drain "
+                + brokerIds.stream().map(String::valueOf).collect(Collectors.joining(",")) + " --apply "
+                + cluster.bootstrapOption() + "'";
     }
 
     private static Set<String> chosen(List<String> named, Set<String> all) {
@@ -169,19 +192,31 @@ public final class Balancer {
         return named.isEmpty() ? all : Set.copyOf(named);
     }
 
-    private void confirmEmpty(int brokerId) throws IOException {
+    /** Tells of no broker before all are known to be empty. */
+    private void confirmEmpty(Set<Integer> brokerIds) throws IOException {
         Map<TopicPartition, MetadataResponsePartition> states = cluster.partitions();
-        if (states.values().stream().anyMatch(state -> state.replicaNodes().contains(brokerId))) {
-            throw new BalanceException("broker " + brokerId + " got new partitions meanwhile; run the command again");
+        Set<Integer> used = states.values().stream()
+                .flatMap(state -> state.replicaNodes().stream())
+                .collect(Collectors.toSet());
+        for (int id : brokerIds) {
+            if (used.contains(id)) {
+                throw new BalanceException("broker " + id + " got new partitions meanwhile; run the command again");
+            }
+            checkHiddenLogs(id, states.keySet());
         }
+        for (int id : brokerIds) {
+            out.accept("Broker " + id + " has no replicas" + outlook(id));
+        }
+    }
+
+    private void checkHiddenLogs(int brokerId, Set<TopicPartition> listed) throws IOException {
         // Metadata hides the topics that the user may not describe, but the folders show them.
         if (cluster.running().containsKey(brokerId)
-                && !states.keySet().containsAll(cluster.disks(brokerId).sizes().keySet())) {
+                && !listed.containsAll(cluster.disks(brokerId).sizes().keySet())) {
             throw new BalanceException(
                     "broker " + brokerId
                             + " still has logs of topics that the cluster does not list; run the command as a user who may describe all topics");
         }
-        out.accept("Broker " + brokerId + " has no replicas" + outlook(brokerId));
     }
 
     private String outlook(int brokerId) throws IOException {

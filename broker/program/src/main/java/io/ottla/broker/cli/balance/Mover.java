@@ -8,18 +8,23 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Move;
-import io.ottla.controller.balance.Steps;
+import io.ottla.controller.balance.MoveQueue;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Makes moves, step by step: check, throttle, begin, wait for the copies, remove the throttle, elect the leaders. */
+/**
+ * Makes moves. Each is checked, throttled and begun. Once its copy has ended, it loses its throttle and gets its leader,
+ * and the next move begins.
+ */
 final class Mover {
     private static final long POLL_MS = 250;
     /** Long enough for the election of a controller, or the restart of a broker. */
@@ -45,36 +50,65 @@ final class Mover {
         this.out = out;
     }
 
+    /** After a refusal, the moves under way are finished, so that they leave no throttle behind. */
     void make(List<Move> moves) throws IOException, InterruptedException {
-        List<List<Move>> steps = Steps.of(moves);
-        Progress progress = new Progress(steps);
-        for (List<Move> step : steps) {
-            retry(step, states -> {
-                checkUnchanged(step, states);
-                checkRoom(step);
-            });
-            retry(step, states -> begin(step));
-            awaitCopies(step, progress);
-            removeThrottle();
-            retry(step, states -> settle(step, states));
-            progress.endStep();
+        MoveQueue queue = new MoveQueue(moves);
+        Progress progress = new Progress(moves);
+        Optional<BalanceException> refusal = Optional.empty();
+        while (!queue.isEmpty()) {
+            List<Move> next = queue.next();
+            try {
+                begin(next, queue.running());
+            } catch (BalanceException refused) {
+                refusal = Optional.of(refused);
+                queue.end(next);
+                queue.dropWaiting();
+            }
+            List<Move> ended = awaitAnyEnd(queue.running(), progress);
+            queue.end(ended);
+            if (queue.isEmpty() && refusal.isEmpty()) {
+                removeThrottle();
+            } else {
+                ask(() -> release(ended));
+            }
+            retry(ended, states -> settle(ended, states));
+        }
+        if (refusal.isPresent()) {
+            ask(this::removeIdleThrottle);
+            throw refusal.get();
         }
     }
 
-    private void begin(List<Move> step) throws IOException {
-        try {
-            throttle.cover(step);
-            cluster.begin(step);
-        } catch (BalanceException refused) {
-            removeIdleThrottle();
-            throw refused;
+    /** @param running includes {@code next} */
+    private void begin(List<Move> next, List<Move> running) throws IOException, InterruptedException {
+        if (next.isEmpty()) {
+            return;
         }
+        retry(next, states -> {
+            checkUnchanged(next, states);
+            checkRoom(byTaker(next).keySet(), running);
+        });
+        retry(List.of(), states -> {
+            throttle.cover(next);
+            cluster.begin(next);
+        });
+    }
+
+    private boolean release(List<Move> ended) throws IOException {
+        if (throttle.isSet()) {
+            throttle.release(ended, cluster.moving());
+        }
+        return true;
     }
 
     /** Waits for moves that have begun already. They may be another operator's, so any outcome is accepted. */
     void resume(List<Move> moves) throws IOException, InterruptedException {
         retry(moves, states -> throttle.cover(moves));
-        awaitCopies(moves, new Progress(List.of(moves)));
+        Progress progress = new Progress(moves);
+        Set<Move> left = new LinkedHashSet<>(moves);
+        while (!left.isEmpty()) {
+            awaitAnyEnd(List.copyOf(left), progress).forEach(left::remove);
+        }
         retry(moves, states -> cluster.electPreferred(moves));
     }
 
@@ -93,16 +127,22 @@ final class Mover {
     }
 
     /** A drain goes on where this is refused. */
-    void cordon(int brokerId) throws IOException, InterruptedException {
-        try {
-            out.accept("Cordoned broker " + brokerId
-                    + ask(() -> Cordon.set(cluster, brokerId))
-                            .map(old -> ", whose cordoned.log.dirs was " + old)
-                            .orElse("")
-                    + ".");
+    void cordon(List<Integer> brokerIds) throws IOException, InterruptedException {
+        boolean hasCordoned = false;
+        for (int id : brokerIds) {
+            try {
+                out.accept("Cordoned broker " + id
+                        + ask(() -> Cordon.set(cluster, id))
+                                .map(old -> ", whose cordoned.log.dirs was " + old)
+                                .orElse("")
+                        + ".");
+                hasCordoned = true;
+            } catch (BalanceException refused) {
+                out.accept("Broker " + id + " cannot be cordoned: " + refused.getMessage());
+            }
+        }
+        if (hasCordoned) {
             clock.sleep(CORDON_MS);
-        } catch (BalanceException refused) {
-            out.accept("Broker " + brokerId + " cannot be cordoned: " + refused.getMessage());
         }
     }
 
@@ -132,8 +172,8 @@ final class Mover {
         return isIdle;
     }
 
-    private static void checkUnchanged(List<Move> step, Map<TopicPartition, MetadataResponsePartition> states) {
-        for (Move move : step) {
+    private static void checkUnchanged(List<Move> moves, Map<TopicPartition, MetadataResponsePartition> states) {
+        for (Move move : moves) {
             var state = states.get(move.partition());
             if (state != null && !state.replicaNodes().equals(move.from())) {
                 throw new BalanceException(
@@ -142,66 +182,74 @@ final class Mover {
         }
     }
 
-    private void checkRoom(List<Move> step) throws IOException {
-        for (var taker : byTaker(step).entrySet()) {
-            long bytes = taker.getValue().stream().mapToLong(Move::bytes).sum();
-            if (bytes > cluster.disks(taker.getKey()).roomBytes()) {
-                throw new BalanceException("broker " + taker.getKey()
-                        + " no longer has room for its copies; run the command again for a new plan");
+    /** The copies under way need room for what they still lack. */
+    private void checkRoom(Set<Integer> takers, List<Move> running) throws IOException {
+        Map<Integer, List<Move>> byTaker = byTaker(running);
+        for (int id : takers) {
+            List<Move> own = byTaker.get(id);
+            ClusterAdmin.Disks disks = cluster.disks(id, own);
+            if (own.stream().mapToLong(Move::bytes).sum() - copiedBytes(own, disks) > disks.roomBytes()) {
+                throw new BalanceException(
+                        "broker " + id + " no longer has room for its copies; run the command again for a new plan");
             }
         }
     }
 
-    private void awaitCopies(List<Move> step, Progress progress) throws IOException, InterruptedException {
-        while (ask(() -> isCopying(step, progress))) {
+    /** Returns the moves that have ended: at least one, if any are running. */
+    private List<Move> awaitAnyEnd(List<Move> running, Progress progress) throws IOException, InterruptedException {
+        List<Move> ended = ask(() -> look(running, progress));
+        while (ended.isEmpty() && !running.isEmpty()) {
             clock.sleep(POLL_MS);
+            ended = ask(() -> look(running, progress));
         }
+        progress.end(ended);
+        return ended;
     }
 
-    private boolean isCopying(List<Move> step, Progress progress) throws IOException {
-        List<Move> left = cluster.stillMoving(step);
+    /** Returns the moves that have ended. */
+    private List<Move> look(List<Move> running, Progress progress) throws IOException {
+        List<Move> left = cluster.stillMoving(running);
         throttle.restore(left);
-        boolean isCopying = !left.isEmpty();
-        if (isCopying && progress.isDue(clock.steadyMs())) {
-            out.accept(progress.report(copiedBytes(step), clock.steadyMs()));
+        if (!left.isEmpty() && progress.isDue(clock.steadyMs())) {
+            long bytes = 0;
+            for (var taker : byTaker(running).entrySet()) {
+                bytes += copiedBytes(taker.getValue(), cluster.disks(taker.getKey(), taker.getValue()));
+            }
+            out.accept(progress.report(running, bytes, clock.steadyMs()));
         }
-        return isCopying;
+        Set<Move> unfinished = Set.copyOf(left);
+        return running.stream().filter(move -> !unfinished.contains(move)).toList();
     }
 
-    private long copiedBytes(List<Move> step) throws IOException {
-        long bytes = 0;
-        for (var taker : byTaker(step).entrySet()) {
-            Map<TopicPartition, Long> sizes = cluster.disks(taker.getKey()).sizes();
-            for (Move move : taker.getValue()) {
-                bytes += Math.min(move.bytes(), sizes.getOrDefault(move.partition(), 0L));
-            }
-        }
-        return bytes;
+    private static long copiedBytes(List<Move> moves, ClusterAdmin.Disks taker) {
+        return moves.stream()
+                .mapToLong(move -> Math.min(move.bytes(), taker.sizes().getOrDefault(move.partition(), 0L)))
+                .sum();
     }
 
     /** Elects the leaders, and fails until the metadata shows the outcome: a broker learns it after the controller. */
-    private void settle(List<Move> step, Map<TopicPartition, MetadataResponsePartition> states) throws IOException {
-        for (Move move : step) {
+    private void settle(List<Move> moves, Map<TopicPartition, MetadataResponsePartition> states) throws IOException {
+        for (Move move : moves) {
             var state = states.get(move.partition());
             if (state != null && (!state.replicaNodes().equals(move.to()) || Snapshot.awaitsElection(state))) {
-                cluster.electPreferred(step);
+                cluster.electPreferred(moves);
                 throw new IOException(move.partition() + " is on " + state.replicaNodes() + " with leader "
                         + state.leaderId() + ", while the plan says " + move.to());
             }
         }
     }
 
-    private static Map<Integer, List<Move>> byTaker(List<Move> step) {
-        Map<Integer, List<Move>> moves = new TreeMap<>();
-        step.forEach(move -> move.added()
+    private static Map<Integer, List<Move>> byTaker(List<Move> moves) {
+        Map<Integer, List<Move>> byTaker = new TreeMap<>();
+        moves.forEach(move -> move.added()
                 .forEach(id ->
-                        moves.computeIfAbsent(id, unused -> new ArrayList<>()).add(move)));
-        return moves;
+                        byTaker.computeIfAbsent(id, unused -> new ArrayList<>()).add(move)));
+        return byTaker;
     }
 
-    private void retry(List<Move> step, Attempt attempt) throws IOException, InterruptedException {
+    private void retry(List<Move> moves, Attempt attempt) throws IOException, InterruptedException {
         ask(() -> {
-            attempt.run(cluster.partitions(step));
+            attempt.run(cluster.partitions(moves));
             return true;
         });
     }

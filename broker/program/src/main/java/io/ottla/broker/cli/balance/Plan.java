@@ -28,6 +28,7 @@ public record Plan(State state, Snapshot before, List<Move> moves) {
         return new JsonObject()
                 .put("state", state.word)
                 .put("bytesToCopy", Move.bytesToCopy(moves))
+                .put("unspread", before.layout().after(moves).crowded().size())
                 .put("moves", moves, Plan::move)
                 .put("brokers", PlanReport.brokers(before, moves), broker -> broker);
     }

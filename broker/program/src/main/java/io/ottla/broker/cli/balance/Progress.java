@@ -8,38 +8,39 @@ import java.util.Optional;
 final class Progress {
     private static final long INTERVAL_MS = 5_000;
 
-    private final List<List<Move>> steps;
+    private final int totalMoves;
     private final long totalBytes;
-    private int endedSteps;
+    private int endedMoves;
     private long endedBytes;
     private Optional<Sample> first = Optional.empty();
     private long dueMs = Long.MIN_VALUE;
 
     private record Sample(long bytes, long atMs) {}
 
-    Progress(List<List<Move>> steps) {
-        this.steps = steps;
-        this.totalBytes = steps.stream().mapToLong(Move::bytesToCopy).sum();
+    Progress(List<Move> moves) {
+        this.totalMoves = moves.size();
+        this.totalBytes = Move.bytesToCopy(moves);
     }
 
     boolean isDue(long nowMs) {
         return nowMs >= dueMs;
     }
 
-    void endStep() {
-        endedBytes += Move.bytesToCopy(steps.get(endedSteps++));
+    void end(List<Move> moves) {
+        endedMoves += moves.size();
+        endedBytes += Move.bytesToCopy(moves);
     }
 
-    /** @param stepBytes the bytes that the present step has copied */
-    String report(long stepBytes, long nowMs) {
-        Sample now = new Sample(endedBytes + stepBytes, nowMs);
-        String outlook = first.map(start -> stepBytes < Move.bytesToCopy(steps.get(endedSteps))
+    /** @param copiedBytes the bytes that the running moves have copied */
+    String report(List<Move> running, long copiedBytes, long nowMs) {
+        Sample now = new Sample(endedBytes + copiedBytes, nowMs);
+        String outlook = first.map(start -> copiedBytes < Move.bytesToCopy(running)
                         ? timeLeft(start, now)
                         : ", catching up with new records")
                 .orElse("");
         first = first.or(() -> Optional.of(now));
         dueMs = nowMs + INTERVAL_MS;
-        return "Step " + (endedSteps + 1) + " of " + steps.size() + ": " + PlanReport.size(now.bytes()) + " of "
+        return endedMoves + " of " + totalMoves + " partitions done, " + PlanReport.size(now.bytes()) + " of "
                 + PlanReport.size(totalBytes) + " copied" + outlook + ".";
     }
 

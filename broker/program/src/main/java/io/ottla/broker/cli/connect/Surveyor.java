@@ -2,6 +2,8 @@ package io.ottla.broker.cli.connect;
 
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.survey.Entry;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.PeerAddress;
@@ -13,11 +15,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,19 +65,42 @@ public final class Surveyor {
         Connector.Route route = connector.route();
         Entry entry = enter(addresses, route, beganMs);
         try {
-            return new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take();
+            ClusterState state = new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take();
+            return surveyAt(betterInformed(state, entry), route, purpose)
+                    .filter(other -> other.quorum().filter(Quorum::isActive).isPresent())
+                    .orElse(state);
         } catch (MissingApiException tooOld) {
             throw connector.noAnswer(List.of(entry.address()), address -> tooOld);
         } catch (IOException failure) {
-            return surveyWithout(entry.address(), route, purpose).orElseThrow(() -> failure);
+            // The first broker may have stopped, or may lose its large answers.
+            List<PeerAddress> others =
+                    known().filter(address -> !address.equals(entry.address())).toList();
+            return surveyAt(others, route, purpose).orElseThrow(() -> failure);
         }
     }
 
-    /** Begins again at another broker. The first may have stopped, or may lose its large answers. */
-    private Optional<ClusterState> surveyWithout(PeerAddress failed, Connector.Route route, Survey.Purpose purpose)
+    /**
+     * The brokers that may have a controller while the entry has none. An entry that is cut off misses them, whereas they
+     * miss nobody, since their controller has fenced the entry.
+     */
+    static List<PeerAddress> betterInformed(ClusterState state, Entry entry) {
+        if (state.quorum().map(Quorum::isActive).orElse(true)) {
+            return List.of();
+        }
+        Set<Integer> ids = state.brokers().stream()
+                .filter(one -> one.isRunning() && !one.shows(Sign.Type.UNREACHED))
+                .map(ClusterState.Broker::id)
+                .filter(id -> !state.missing(id).isEmpty())
+                .collect(Collectors.toSet());
+        return entry.members().stream()
+                .filter(member -> ids.contains(member.id()))
+                .map(Entry.Member::address)
+                .toList();
+    }
+
+    /** Begins again at one of these brokers. */
+    private Optional<ClusterState> surveyAt(List<PeerAddress> others, Connector.Route route, Survey.Purpose purpose)
             throws InterruptedException {
-        List<PeerAddress> others =
-                known().filter(address -> !address.equals(failed)).toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }

@@ -8,9 +8,15 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,15 +27,17 @@ import java.util.stream.Stream;
  * @param hosts in the order of their node ids, from 1. A host that has left stays here, so that no id is used twice
  * @param founders how many of them the cluster began with
  * @param port the port for clients. Controllers use the next one, and brokers the one after it
+ * @param racks the rack of each host that has one
  */
-public record Roster(String clusterId, List<String> hosts, int founders, int port) {
+public record Roster(String clusterId, List<String> hosts, int founders, int port, Map<String, String> racks) {
     static final String FILE = "init.properties";
     public static final int CONSOLE_PORT = 9405;
 
+    private static final String RACK_OF = "rack.";
     private static final int COPIES = 3;
     private static final int PORT_MAX = 65_533;
 
-    /** @throws SettingsException when a host or the port is wrong */
+    /** @throws SettingsException when a host, a rack or the port is wrong */
     public Roster {
         hosts = List.copyOf(hosts);
         for (String host : hosts) {
@@ -41,10 +49,28 @@ public record Roster(String clusterId, List<String> hosts, int founders, int por
                 throw new SettingsException(host + " is node " + (hosts.indexOf(host) + 1) + " already");
             }
         }
+        racks = Map.copyOf(racks);
+        for (String host : hosts) {
+            if (!racks.getOrDefault(host, "none").matches("[\\w.:/-]+")) {
+                throw new SettingsException("'" + racks.get(host)
+                        + "' is not the name of a rack; a name has letters, digits and any of '_.:/-'");
+            }
+        }
         if (port < 1 || port > PORT_MAX || (port <= CONSOLE_PORT && CONSOLE_PORT <= port + 2)) {
             throw new SettingsException(
                     "the port " + port + " and the next two must be ports other than the console's, " + CONSOLE_PORT);
         }
+    }
+
+    /** A new cluster. Its first hosts become the controllers, so one host of each of three racks comes first. */
+    public static Roster founding(String clusterId, List<String> hosts, int port, Map<String, String> racks) {
+        List<String> ordered = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        for (String host : hosts) {
+            boolean comesFirst = racks.containsKey(host) && seen.size() < COPIES && seen.add(racks.get(host));
+            ordered.add(comesFirst ? seen.size() - 1 : ordered.size(), host);
+        }
+        return new Roster(clusterId, ordered, hosts.size(), port, racks);
     }
 
     static Roster read(Path folder) throws IOException {
@@ -56,11 +82,18 @@ public record Roster(String clusterId, List<String> hosts, int founders, int por
             List<String> hosts = List.of(value.apply("hosts").split("\\s*,\\s*"));
             int founders = Integer.parseInt(value.apply("founders"));
             Objects.checkIndex(founders - 1, hosts.size());
+            Map<String, String> racks = new HashMap<>();
+            for (int id = 1; id <= hosts.size(); id++) {
+                if (keys.containsKey(RACK_OF + id)) {
+                    racks.put(hosts.get(id - 1), value.apply(RACK_OF + id));
+                }
+            }
             return new Roster(
                     Uuid.parse(value.apply("cluster.id")).toString(),
                     hosts,
                     founders,
-                    Integer.parseInt(value.apply("port")));
+                    Integer.parseInt(value.apply("port")),
+                    racks);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | SettingsException e) {
             throw new IOException(file + " is damaged; restore it", e);
         }
@@ -73,12 +106,28 @@ public record Roster(String clusterId, List<String> hosts, int founders, int por
             hosts=%s
             founders=%s
             port=%s
-            """.formatted(clusterId, String.join(",", hosts), founders, port);
+            """.formatted(clusterId, String.join(",", hosts), founders, port)
+                + hosts.stream()
+                        .filter(racks::containsKey)
+                        .map(host -> RACK_OF + nodeId(host) + "=" + racks.get(host) + "\n")
+                        .collect(Collectors.joining());
     }
 
-    Roster with(List<String> added) {
+    /** @throws SettingsException when only the present hosts have racks */
+    Roster with(List<String> added, Map<String, String> addedRacks) {
+        if (addedRacks.isEmpty() && !racks.isEmpty()) {
+            throw new SettingsException("the hosts are in the racks " + String.join(", ", new TreeSet<>(racks.values()))
+                    + "; give --racks for the new ones");
+        }
+        Map<String, String> all = new HashMap<>(racks);
+        all.putAll(addedRacks);
         return new Roster(
-                clusterId, Stream.concat(hosts.stream(), added.stream()).toList(), founders, port);
+                clusterId, Stream.concat(hosts.stream(), added.stream()).toList(), founders, port, all);
+    }
+
+    /** True if the hosts have racks, but too few for the controllers to keep a majority without any one. */
+    public boolean hasTooFewRacks() {
+        return !racks.isEmpty() && Set.copyOf(racks.values()).size() < COPIES;
     }
 
     int nodeId(String host) {

@@ -51,7 +51,7 @@ public final class Setup {
     private final SecureRandom random = new SecureRandom();
 
     /** A node whose files a run has written. */
-    public record Member(int nodeId, String host, HostCertificate certificate) {}
+    public record Member(int nodeId, String host, Optional<String> rack, HostCertificate certificate) {}
 
     public Setup(Path folder, Instant now, Consumer<String> warnings) {
         this.folder = folder.toAbsolutePath().normalize();
@@ -132,9 +132,10 @@ public final class Setup {
     }
 
     /** Writes the folders of further brokers. The present nodes need no change. */
-    public List<Member> add(List<String> hosts, CertificateSource source) throws IOException, GeneralSecurityException {
+    public List<Member> add(List<String> hosts, Map<String, String> racks, CertificateSource source)
+            throws IOException, GeneralSecurityException {
         try (Draft draft = new Draft(folder)) {
-            Roster roster = Roster.read(folder).with(hosts);
+            Roster roster = Roster.read(folder).with(hosts, racks);
             List<X509Certificate> trusted = certificatesIn(folder.resolve(TRUSTED));
             List<Member> members = members(roster, hosts, source, trusted);
             String login = FileText.read(folder.resolve(SECRETS).resolve(NODE_LOGIN));
@@ -208,7 +209,11 @@ public final class Setup {
             throws GeneralSecurityException {
         List<Member> members = new ArrayList<>();
         for (String host : new LinkedHashSet<>(hosts)) {
-            Member member = new Member(roster.nodeId(host), host, source.of(host, trusted));
+            Member member = new Member(
+                    roster.nodeId(host),
+                    host,
+                    Optional.ofNullable(roster.racks().get(host)),
+                    source.of(host, trusted));
             Instant end = member.certificate().validUntil();
             if (end.isBefore(member.certificate().own().getNotAfter().toInstant())) {
                 warnings.accept("an authority of " + host + " expires at " + end

@@ -82,7 +82,7 @@ record Templates(Roster roster) {
         return """
             # The paths are relative: start the node in the folder that has node.pem.
             node.id=%s
-            process.roles=%s
+            process.roles=%s%s
             controller.quorum.bootstrap.servers=%s
             # The first start moves empty-data there, so a new copy of this folder leaves the records alone.
             log.dirs=../%s
@@ -103,6 +103,9 @@ record Templates(Roster roster) {
             """.formatted(
                         roster.nodeId(host),
                         isController ? "broker,controller" : "broker",
+                        roster.racks().containsKey(host)
+                                ? "\nbroker.rack=" + roster.racks().get(host)
+                                : "",
                         roster.controllers().stream()
                                 .map(each -> roster.forControllers(each).toString())
                                 .collect(Collectors.joining(",")),

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 class ProgressTest {
     @Test
     void theTimeLeftIgnoresBytesFromBeforeTheFirstReport() {
-        List<Move> step = List.of(new Move(new TopicPartition("one", 0), List.of(1), List.of(2, 3), 5_000_000));
-        Progress progress = new Progress(List.of(step, step));
-        assertThat(progress.report(7_000_000, 0)).isEqualTo("Step 1 of 2: 7.0 MB of 20.0 MB copied.");
-        progress.endStep();
-        assertThat(progress.report(2_000_000, 5_000))
-                .isEqualTo("Step 2 of 2: 12.0 MB of 20.0 MB copied, about 8 s left.");
-        assertThat(progress.report(10_000_000, 10_000)).endsWith("catching up with new records.");
+        List<Move> one = List.of(new Move(new TopicPartition("one", 0), List.of(1), List.of(2, 3), 5_000_000));
+        Progress progress = new Progress(List.of(one.getFirst(), one.getFirst()));
+        assertThat(progress.report(one, 7_000_000, 0)).isEqualTo("0 of 2 partitions done, 7.0 MB of 20.0 MB copied.");
+        progress.end(one);
+        assertThat(progress.report(one, 2_000_000, 5_000))
+                .isEqualTo("1 of 2 partitions done, 12.0 MB of 20.0 MB copied, about 8 s left.");
+        assertThat(progress.report(one, 10_000_000, 10_000)).endsWith("catching up with new records.");
     }
 }

@@ -123,9 +123,19 @@ public final class ClusterAdmin {
         return racks;
     }
 
-    /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
+    /** Returns the sizes of all logs of a broker. */
     public Disks disks(int brokerId) throws IOException {
-        var folders = check("describe the folders of broker " + brokerId, Nodes.folders(this::send, brokerId, null));
+        return askForDisks(brokerId, null);
+    }
+
+    /** Returns only the sizes of the moves' logs. */
+    public Disks disks(int brokerId, List<Move> moves) throws IOException {
+        return askForDisks(brokerId, moves.stream().map(Move::partition).toList());
+    }
+
+    /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
+    private Disks askForDisks(int brokerId, List<TopicPartition> logs) throws IOException {
+        var folders = check("describe the folders of broker " + brokerId, Nodes.folders(this::send, brokerId, logs));
         long roomBytes = folders.stream()
                 .filter(folder -> folder.errorCode() == ErrorCode.NONE.code() && !folder.isCordoned())
                 .mapToLong(folder -> Math.max(0, folder.usableBytes() - folder.totalBytes() / 100 * keepFreePercent))

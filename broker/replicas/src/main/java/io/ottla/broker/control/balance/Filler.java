@@ -2,8 +2,8 @@ package io.ottla.broker.control.balance;
 
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Move;
+import io.ottla.controller.balance.MoveQueue;
 import io.ottla.controller.balance.Planner;
-import io.ottla.controller.balance.Steps;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
@@ -123,7 +123,7 @@ public final class Filler {
             finish(cluster, now.withElections(moves), ids);
             return;
         }
-        List<Move> step = Steps.of(copies).getFirst();
+        List<Move> step = new MoveQueue(copies).next();
         Throttle throttle = new Throttle(cluster, Optional.of(bytesPerSecond));
         throttle.takeOver(now.topics());
         throttle.cover(step);
@@ -140,11 +140,14 @@ public final class Filler {
     }
 
     private void finish(ClusterAdmin cluster, List<Move> elections, Set<Integer> ids) throws IOException {
-        for (List<Move> step : Steps.of(elections.stream()
+        MoveQueue queue = new MoveQueue(elections.stream()
                 .filter(move -> !Collections.disjoint(move.to(), ids))
-                .toList())) {
+                .toList());
+        while (!queue.isEmpty()) {
+            List<Move> step = queue.next();
             cluster.begin(step);
             cluster.electPreferred(step);
+            queue.end(step);
         }
         newcomers.settle(ids);
         LOG.info("The new brokers {} have their share, as far as racks and disks allow", ids);

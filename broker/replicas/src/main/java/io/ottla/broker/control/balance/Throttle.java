@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The limit on the copies of one step: lists of replicas on each topic, and rates on each broker in these lists.
+ * The limit on the copies under way: lists of replicas on each topic, and rates on each broker in these lists.
  *
  * <p>Each topic and each broker gets a mark in the same change. So a later command finds all that a killed one has
  * left, and tells it from an operator's own throttle.
@@ -34,6 +34,8 @@ public final class Throttle {
     private final ClusterAdmin cluster;
     private final Optional<Long> bytesPerSecond;
     private final Set<ConfigResource> marked = new TreeSet<>();
+    /** The brokers that have got this rate. */
+    private final Set<ConfigResource> rated = new TreeSet<>();
 
     public Throttle(ClusterAdmin cluster, Optional<Long> bytesPerSecond) {
         this.cluster = cluster;
@@ -51,9 +53,15 @@ public final class Throttle {
      * @throws BalanceException when a rate is given, and there is a throttle without a mark, which it could overwrite
      */
     public void takeOver(Set<String> topics) throws IOException {
+        takeOver(
+                topics,
+                cluster.running().keySet().stream().map(ConfigResource::broker).toList());
+    }
+
+    private void takeOver(Set<String> topics, List<ConfigResource> brokers) throws IOException {
         var found = cluster.ownValues(topics.stream().map(ConfigResource::topic).toList(), TOPIC_KEYS);
-        for (int id : cluster.running().keySet()) {
-            found.putAll(cluster.ownValues(List.of(ConfigResource.broker(id)), BROKER_KEYS));
+        for (ConfigResource broker : brokers) {
+            found.putAll(cluster.ownValues(List.of(broker), BROKER_KEYS));
         }
         found.forEach((resource, values) -> {
             if (isMarked(values)) {
@@ -78,12 +86,35 @@ public final class Throttle {
             return;
         }
         Map<String, List<Move>> byTopic = ClusterAdmin.byTopic(copies);
-        takeOver(byTopic.keySet());
+        List<ConfigResource> unrated =
+                brokersOf(copies).stream().filter(id -> !rated.contains(id)).toList();
+        takeOver(byTopic.keySet(), unrated);
         for (var topic : byTopic.entrySet()) {
             coverTopic(topic.getKey(), topic.getValue());
         }
-        for (ConfigResource broker : brokersOf(copies)) {
+        for (ConfigResource broker : unrated) {
             coverBroker(broker);
+        }
+    }
+
+    /**
+     * Takes ended moves off the lists, so that these stay short and limit no replica that falls behind later.
+     *
+     * @param moving all reassignments in progress, since those of other commands may rely on the same lists
+     */
+    public void release(List<Move> ended, List<Move> moving) throws IOException {
+        Set<String> busy = ClusterAdmin.byTopic(moving).keySet();
+        for (var topic : ClusterAdmin.byTopic(limited(ended)).entrySet()) {
+            ConfigResource resource = ConfigResource.topic(topic.getKey());
+            if (busy.contains(topic.getKey())) {
+                cluster.configure(
+                        resource,
+                        List.of(
+                                Edit.SUBTRACT.of(SENDERS, entries(topic.getValue(), Move::involved)),
+                                Edit.SUBTRACT.of(RECEIVERS, entries(topic.getValue(), Move::added))));
+            } else {
+                unmark(resource, TOPIC_KEYS);
+            }
         }
     }
 
@@ -122,8 +153,11 @@ public final class Throttle {
     }
 
     private List<ConfigResource> brokersOf(List<Move> copies) {
-        return cluster.running().keySet().stream()
-                .filter(id -> copies.stream().anyMatch(move -> move.involved().contains(id)))
+        return copies.stream()
+                .flatMap(move -> move.involved().stream())
+                .distinct()
+                .sorted()
+                .filter(cluster.running()::containsKey)
                 .map(ConfigResource::broker)
                 .toList();
     }
@@ -140,11 +174,19 @@ public final class Throttle {
     private void coverBroker(ConfigResource broker) throws IOException {
         String rate = bytesPerSecond.orElseThrow().toString();
         mark(broker, BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
+        rated.add(broker);
     }
 
     private void mark(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
         cluster.configure(resource, changes);
         marked.add(resource);
+    }
+
+    private void unmark(ConfigResource resource, List<String> keys) throws IOException {
+        cluster.configure(
+                resource, keys.stream().map(key -> Edit.DELETE.of(key, null)).toList());
+        marked.remove(resource);
+        rated.remove(resource);
     }
 
     private static String entries(List<Move> moves, Function<Move, List<Integer>> brokers) {
@@ -159,11 +201,7 @@ public final class Throttle {
         for (ConfigResource resource : List.copyOf(marked)) {
             boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
             if (isTopic || cluster.running().containsKey(Integer.valueOf(resource.name()))) {
-                List<String> keys = isTopic ? TOPIC_KEYS : BROKER_KEYS;
-                cluster.configure(
-                        resource,
-                        keys.stream().map(key -> Edit.DELETE.of(key, null)).toList());
-                marked.remove(resource);
+                unmark(resource, isTopic ? TOPIC_KEYS : BROKER_KEYS);
             }
         }
     }

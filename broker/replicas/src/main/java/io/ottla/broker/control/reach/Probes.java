@@ -20,15 +20,17 @@ final class Probes {
     private final PeerCalls connections;
     private final PeerCalls noted;
     private final Answers answers;
+    private final Delays delays;
     private final PeerCall<ApiVersionsResponse> small;
     private final PeerCall<ApiVersionsResponse> large;
     private final Set<Integer> open = ConcurrentHashMap.newKeySet();
     private final Set<Integer> losingLarge = ConcurrentHashMap.newKeySet();
 
-    Probes(PeerCalls connections, Answers answers, int timeoutMs) {
+    Probes(PeerCalls connections, Answers answers, Delays delays, int timeoutMs) {
         this.connections = connections;
         this.noted = answers.noting(connections);
         this.answers = answers;
+        this.delays = delays;
         this.small = probe(List.of(), timeoutMs);
         this.large = probe(PaddingField.question(), timeoutMs);
     }
@@ -47,13 +49,16 @@ final class Probes {
 
     void send(PeerAddress broker, boolean addsLarge) {
         if (open.add(broker.nodeId())) {
+            long sentRound = delays.round();
             connections.call(broker, small, outcome -> {
+                delays.note(broker.nodeId(), outcome, sentRound, false);
                 boolean isAnswered = outcome instanceof Outcome.Answered<ApiVersionsResponse>;
                 if (isAnswered) {
                     answers.heard(broker.nodeId());
                 }
                 if (isAnswered && addsLarge) {
-                    noted.call(broker, large, second -> largeEnded(broker.nodeId(), second));
+                    long largeRound = delays.round();
+                    noted.call(broker, large, second -> largeEnded(broker.nodeId(), second, largeRound));
                 } else {
                     open.remove(broker.nodeId());
                 }
@@ -61,7 +66,8 @@ final class Probes {
         }
     }
 
-    private void largeEnded(int brokerId, Outcome<ApiVersionsResponse> outcome) {
+    private void largeEnded(int brokerId, Outcome<ApiVersionsResponse> outcome, long sentRound) {
+        delays.note(brokerId, outcome, sentRound, true);
         if (outcome instanceof Outcome.Answered<ApiVersionsResponse>) {
             losingLarge.remove(brokerId);
             answers.proven(brokerId);

@@ -5,7 +5,9 @@ import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.Reach;
 import io.ottla.controller.image.BrokerRegistration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,9 @@ public final class ReachWatch {
     /** With longer rounds, a broker would count as answering for longer than a short session. */
     private static final int WITNESS_ROUND_MAX_MS = 500;
 
+    /** An overload comes and goes, and concerns many brokers. It gets one warning in this many rounds. */
+    private static final int ROUNDS_OF_OVERLOAD_WARNING = 120;
+
     private final Supplier<Collection<BrokerRegistration>> others;
     private final Supplier<Set<Integer>> hung;
     private final IntFunction<Optional<PeerAddress>> addresses;
@@ -38,7 +43,11 @@ public final class ReachWatch {
     private final Probes probes;
     private final int roundMs;
     private final Silences silences = new Silences();
-    private long round;
+    private final Delays delays = new Delays();
+    /** The brokers whose silence the log has put down to the network. */
+    private final Set<Integer> warnedOf = new HashSet<>();
+
+    private long nextOverloadWarningRound;
     private Reach told = Reach.UNTOLD;
 
     private volatile Map<Integer, Long> unreached = Map.of();
@@ -61,7 +70,7 @@ public final class ReachWatch {
         this.hung = hung;
         this.addresses = addresses;
         this.answers = answers;
-        this.probes = new Probes(connections, answers, Math.max(1, patienceMs / 2));
+        this.probes = new Probes(connections, answers, delays, Math.max(1, patienceMs / 2));
         this.roundMs = Math.max(1, patienceMs / Silences.ROUNDS_UNTIL_UNREACHED);
     }
 
@@ -75,15 +84,30 @@ public final class ReachWatch {
         return probes.losesLarge(brokerId);
     }
 
+    /** True if an overload, and not the network, seems to keep a broker's answers away. Called from any thread. */
+    public boolean isLate(int brokerId) {
+        return delays.explains(brokerId);
+    }
+
     /** Says that this broker cannot reach another, and what to do. Called from any thread. */
     public String describe(int brokerId) {
+        if (isLate(brokerId)) {
+            return describeOverload("broker " + brokerId);
+        }
         String miss = "This broker cannot reach broker " + brokerId
                 + addresses.apply(brokerId).map(address -> " at " + address).orElse(", which lacks the listener");
         return losesLargePackets(brokerId)
                 ? miss + " with large messages, although small ones pass. Check the MTU of both machines, and of the"
                         + " network between them"
-                : miss + ", although that broker is active. Check the firewall between them, its advertised.listeners,"
-                        + " and their certificates and logins";
+                : miss + ", although that broker is active. Unless it is overloaded, check the firewall between them,"
+                        + " its advertised.listeners, and their certificates and logins";
+    }
+
+    private String describeOverload(String brokers) {
+        return "The answers of " + brokers + " come too late. "
+                + (delays.isOverloaded()
+                        ? "This broker is overloaded, since its own timers are late too. Check its CPU and memory"
+                        : "Connections work, so the cause is probably an overload. Check the CPU and memory on both sides");
     }
 
     /**
@@ -96,21 +120,20 @@ public final class ReachWatch {
         Map<Integer, Long> active = new TreeMap<>();
         others.get().forEach(broker -> active.put(broker.id(), broker.epoch()));
         Set<Integer> stalled = new TreeSet<>();
+        delays.endRound(turn.pausedMs());
         silences.endRound(active, id -> {
             Answers.Delivery delivery = answers.take(id);
             if (delivery == Answers.Delivery.STALLED) {
                 stalled.add(id);
+            } else if (delivery == Answers.Delivery.ENOUGH) {
+                delays.delivered(id);
             }
             return delivery == Answers.Delivery.ENOUGH;
         });
         probes.retain(active.keySet());
         probe(List.copyOf(active.keySet()), stalled);
-        Map<Integer, Long> before = unreached;
         unreached = silences.unreached();
-        if (!unreached.equals(before)) {
-
-            log(before.keySet(), active.keySet());
-        }
+        log(active.keySet());
         Set<Integer> answering = new TreeSet<>(roundMs <= WITNESS_ROUND_MAX_MS ? silences.answering() : Set.of());
         answering.removeAll(hung.get());
         Reach reach = new Reach(silences.missed(), answering);
@@ -122,7 +145,7 @@ public final class ReachWatch {
 
     /** Probes the silent brokers, and the one whose turn it is. A stall needs a large probe to end the silence. */
     private void probe(List<Integer> active, Set<Integer> stalled) {
-        round++;
+        long round = delays.round();
         boolean hasTurn = round % ROUNDS_OF_TURN == 0 && !active.isEmpty();
         int inTurn = hasTurn ? active.get((int) (round / ROUNDS_OF_TURN % active.size())) : -1;
         for (int id : active) {
@@ -132,13 +155,23 @@ public final class ReachWatch {
         }
     }
 
-    private void log(Set<Integer> before, Set<Integer> active) {
+    private void log(Set<Integer> active) {
+        warnedOf.retainAll(active);
+        List<Integer> late = new ArrayList<>();
         for (int id : active) {
-            if (unreached.containsKey(id) && !before.contains(id)) {
+            if (!unreached.containsKey(id)) {
+                if (warnedOf.remove(id)) {
+                    LOG.info("This broker reaches broker {} again", id);
+                }
+            } else if (isLate(id)) {
+                late.add(id);
+            } else if (warnedOf.add(id)) {
                 LOG.warn("{}", describe(id));
-            } else if (!unreached.containsKey(id) && before.contains(id)) {
-                LOG.info("This broker reaches broker {} again", id);
             }
+        }
+        if (!late.isEmpty() && delays.round() >= nextOverloadWarningRound) {
+            nextOverloadWarningRound = delays.round() + ROUNDS_OF_OVERLOAD_WARNING;
+            LOG.warn("{}", describeOverload(late.size() == 1 ? "broker " + late.getFirst() : "the brokers " + late));
         }
     }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,9 +44,7 @@ public record ClusterState(
     /** Replaces the signs of one broker. Its console has newer ones, also for users who may not describe the cluster. */
     public ClusterState withSigns(int brokerId, List<Sign> signs) {
         List<Broker> renewed = brokers.stream()
-                .map(one -> one.id() == brokerId
-                        ? new Broker(one.id(), one.address(), one.presence(), one.silence(), one.folders(), signs)
-                        : one)
+                .map(one -> one.id() == brokerId ? one.withSigns(signs) : one)
                 .toList();
         return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
     }
@@ -75,9 +75,17 @@ public record ClusterState(
                 .findFirst();
     }
 
-    /** The brokers that say that they cannot reach this one. */
+    /** The brokers of each rack, by its name. */
+    public SortedMap<String, List<Broker>> racks() {
+        return brokers.stream()
+                .filter(broker -> broker.rack().isPresent())
+                .collect(Collectors.groupingBy(broker -> broker.rack().get(), TreeMap::new, Collectors.toList()));
+    }
+
+    /** The brokers that say that they cannot reach this one. A fenced broker is no witness, since it may be cut off. */
     public List<Broker> missing(int id) {
         return brokers.stream()
+                .filter(broker -> broker.presence() != Presence.DOWN)
                 .filter(broker -> broker.signAbout(id, Sign.Type.UNREACHED).isPresent())
                 .toList();
     }
@@ -97,6 +105,7 @@ public record ClusterState(
     /**
      * @param address empty if it is unknown
      * @param silence empty if it has answered at that address, or was not asked
+     * @param isCordoned true if it is known to take no new replicas
      */
     public record Broker(
             int id,
@@ -104,7 +113,20 @@ public record ClusterState(
             Presence presence,
             Optional<Silence> silence,
             List<Folder> folders,
-            List<Sign> signs) {
+            List<Sign> signs,
+            Optional<String> rack,
+            boolean isCordoned) {
+        /** A broker without a rack or a cordon. */
+        public Broker(
+                int id,
+                String address,
+                Presence presence,
+                Optional<Silence> silence,
+                List<Folder> folders,
+                List<Sign> signs) {
+            this(id, address, presence, silence, folders, signs, Optional.empty(), false);
+        }
+
         public boolean isRunning() {
             return presence == Presence.RUNNING;
         }
@@ -115,14 +137,17 @@ public record ClusterState(
 
         /** This broker with further work. */
         public Broker with(List<Work> more) {
-            return new Broker(
-                    id,
-                    address,
-                    presence,
-                    silence,
-                    folders,
-                    Stream.concat(signs.stream(), more.stream().map(Work::toSign))
-                            .toList());
+            return withSigns(Stream.concat(signs.stream(), more.stream().map(Work::toSign))
+                    .toList());
+        }
+
+        private Broker withSigns(List<Sign> others) {
+            return new Broker(id, address, presence, silence, folders, others, rack, isCordoned);
+        }
+
+        /** True if it says that an overload, and not the network, keeps it from reaching the other broker. */
+        public boolean findsLate(int otherId) {
+            return signAbout(otherId, Sign.Type.ANSWERS_LATE).isPresent();
         }
 
         public boolean shows(Sign.Type type) {

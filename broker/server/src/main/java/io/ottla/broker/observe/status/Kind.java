@@ -54,6 +54,8 @@ public enum Kind {
     KEY_HOLDS_UP(Level.WARNING, "docs/groups.md#a-key-holds-up-its-partition"),
     GROUP_BEHIND(Level.WARNING, "docs/groups.md#consumer-groups"),
     SINGLE_REPLICA(Level.WARNING, "docs/cluster.md#rebalance-partitions"),
+    REPLICAS_SHARE_RACK(Level.WARNING, "docs/cluster.md#a-cluster-in-three-zones"),
+    CONTROLLERS_SHARE_RACK(Level.WARNING, "docs/cluster.md#a-cluster-in-three-zones"),
     UNCLEAN_ELECTIONS(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
 
     TRANSACTION_ABORTED(Level.NOTE, "docs/recovery.md#a-transaction-hangs"),

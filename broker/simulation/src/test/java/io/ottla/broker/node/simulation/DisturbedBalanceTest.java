@@ -3,8 +3,10 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,8 +55,7 @@ class DisturbedBalanceTest {
     @Test
     void aDeadBrokerKeepsItsRackUntilItIsUnregistered() {
         grown.kill(2);
-        assertThat(grown.run(new Goal.Drain(2)).result())
-                .contains("first add a broker to rack r2", "unregister --id 2");
+        assertThat(grown.run(new Goal.Drain(2)).result()).contains("first add a broker to rack r2", "--fewer-racks");
         cluster.operator().unregister(2);
         cluster.run(200);
         assertThat(grown.run(new Goal.Drain(2)).result()).startsWith("Broker 2 has no replicas");
@@ -144,5 +145,64 @@ class DisturbedBalanceTest {
         grown.configure(
                 4, "cordoned.log.dirs", cluster.plan().logDirs().getFirst().toString());
         assertThat(grown.run(new Goal.Drain(1)).result()).startsWith("Broker 1 has no replicas");
+    }
+
+    @Test
+    void aRackIsDrainedOnlyIfFewerRacksAreAccepted() {
+        assertThat(grown.run(new Goal.Drain(List.of(), List.of("r7"), false)).result())
+                .contains("[r0, r1, r2]");
+        assertThat(grown.run(new Goal.Drain(List.of(), List.of("r2"), false)).result())
+                .contains("--fewer-racks");
+
+        assertThat(grown.run(new Goal.Drain(List.of(), List.of("r2"), true)).result())
+                .contains("it stays empty");
+        assertThat(grown.replicas()).containsExactly(4, 0, 4, 4);
+    }
+
+    @Test
+    void stuckCopiesHoldUpNoOthers() {
+        cluster.operator().createTopic("wide", 24, 3, Map.of());
+        cluster.operator()
+                .configure(ConfigResource.topic(ClusterClients.PLAIN), "follower.replication.throttled.replicas", "*");
+        grown.configure(4, "follower.replication.throttled.rate", "1");
+        cluster.grow();
+
+        SimulatedCommand drain = grown.run(new Goal.Drain(1, 5));
+
+        grown.await("only the stuck copies are left", () -> grown.replicas().getFirst() == 4);
+        assertThat(drain.isOver()).isFalse();
+        assertThat(grown.replicas().getLast()).isZero();
+    }
+
+    @Test
+    void theThrottleListsOnlyTheCopiesUnderWay() {
+        cluster.operator().createTopic("wide", 48, 3, Map.of());
+        cluster.run(500);
+        SimulatedCommand drain = grown.run(new Goal.Drain(1), FAST);
+
+        grown.await("the drain ends", () -> {
+            var settings = cluster.metadata().image().configs().ofTopic("wide");
+            assertThat(settings.getOrDefault("follower.replication.throttled.replicas", "")
+                            .split(",", -1))
+                    .hasSizeLessThanOrEqualTo(10);
+            return drain.isOver();
+        });
+
+        assertThat(drain.result()).startsWith("Broker 1 has no replicas");
+        assertThat(grown.throttled()).isEmpty();
+    }
+
+    @Test
+    void aRefusalInMidPlanLetsTheCopiesEndAndLeavesNoThrottle() {
+        cluster.operator().createTopic("wide", 48, 3, Map.of());
+        cluster.run(500);
+        SimulatedCommand drain = grown.run(new Goal.Drain(1), SLOW);
+        grown.awaitMoves();
+
+        drain.withoutRightTo(ApiKey.ALTER_PARTITION_REASSIGNMENTS);
+
+        assertThat(drain.result()).isEqualTo("no right");
+        assertThat(grown.moving()).isEmpty();
+        assertThat(grown.throttled()).isEmpty();
     }
 }

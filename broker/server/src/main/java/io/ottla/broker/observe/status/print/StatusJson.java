@@ -42,7 +42,8 @@ public record StatusJson(CommandLines commands) {
 
     public JsonObject of(StopCheck check) {
         return new JsonObject()
-                .put("node", check.nodeId())
+                .put("node", check.nodeIds().getFirst())
+                .putNumbers("nodes", check.nodeIds())
                 .put("mayStop", check.answer() == StopCheck.Answer.YES)
                 .put("verdict", check.verdict())
                 .put("findings", check.obstacles(), this::finding)
@@ -60,7 +61,8 @@ public record StatusJson(CommandLines commands) {
                 .put("manual", finding.kind().manual())
                 .putKnown("node", finding.subject().node())
                 .put("topic", finding.subject().topic())
-                .put("group", finding.subject().group());
+                .put("group", finding.subject().group())
+                .put("rack", finding.subject().rack());
     }
 
     private static JsonObject gap(Gap gap) {
@@ -71,6 +73,7 @@ public record StatusJson(CommandLines commands) {
         return new JsonObject()
                 .put("id", broker.id())
                 .put("address", broker.address())
+                .put("rack", broker.rack().orElse(null))
                 .put("state", id(broker.presence()))
                 .put("folders", broker.folders(), folder -> folder(broker, folder))
                 .put("work", broker.work(), StatusJson::work);

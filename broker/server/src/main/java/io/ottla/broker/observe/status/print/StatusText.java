@@ -61,7 +61,8 @@ public record StatusText(CommandLines commands) {
     private static List<String> overview(ClusterState state) {
         return List.of(
                 "  Brokers       " + state.runningIds().size() + " of "
-                        + state.brokers().size() + " running",
+                        + state.brokers().size() + " running"
+                        + (state.racks().size() > 1 ? "; " + state.racks().size() + " racks" : ""),
                 "  Controllers   " + state.quorum().map(StatusText::controllers).orElse("unknown"),
                 "  Partitions    " + partitions(state),
                 "  Disks         " + disks(state),

@@ -19,10 +19,15 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
         return new Absences(state, brokers.collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    /** Returns a sentence for each broker. */
+    /** Returns a sentence for each broker, or for each rack with a fault. */
     String cause() {
+        RackFaults racks = RackFaults.in(state);
         return brokers.stream()
-                .map(id -> "Broker " + id + " " + faultOf(id).orElse("runs, but has not caught up") + ".")
+                .map(id -> racks.of(id)
+                        .map(RackFaults.Fault::effect)
+                        .orElseGet(
+                                () -> "Broker " + id + " " + faultOf(id).orElse("runs, but has not caught up") + "."))
+                .distinct()
                 .collect(Collectors.joining(" "));
     }
 
@@ -58,8 +63,11 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
         if (running.shows(Sign.Type.REPLICA_SLOW)) {
             return "has a slow disk";
         }
-        if (!state.missing(running.id()).isEmpty()) {
-            return "is out of reach of others";
+        List<Broker> missing = state.missing(running.id());
+        if (!missing.isEmpty()) {
+            return missing.stream().allMatch(other -> other.findsLate(running.id()))
+                    ? "answers others too late"
+                    : "is out of reach of others";
         }
         return running.shows(Sign.Type.REPLICA_REPAIRING) || running.shows(Sign.Type.REPLICA_STALE)
                 ? "copies logs anew"
@@ -73,6 +81,17 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
     }
 
     String remedy() {
+        RackFaults racks = RackFaults.in(state);
+        Absences others = of(state, brokers.stream().filter(id -> racks.of(id).isEmpty()));
+        Stream<String> ofRacks = brokers.stream()
+                .flatMap(id -> racks.of(id).stream())
+                .map(fault -> fault.remedy())
+                .distinct();
+        return Stream.concat(ofRacks, others.brokers().isEmpty() ? Stream.empty() : Stream.of(others.remedyOfBrokers()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private String remedyOfBrokers() {
         PacketLoss loss = PacketLoss.in(state);
         List<Integer> gone =
                 stopped().stream().filter(id -> !loss.isSuspect(id)).toList();

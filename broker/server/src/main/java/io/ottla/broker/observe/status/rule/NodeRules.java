@@ -15,7 +15,9 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The rules for controllers and brokers that are away. */
@@ -23,17 +25,36 @@ final class NodeRules {
     static final String OPEN_PORT = "Open that port in the firewall, or correct its advertised.listeners.";
 
     /** A start without the node's settings would found another cluster, perhaps on its port. */
-    private static final String START =
-            "Start it with its own settings: by its service, by 'ottla start --config FILE',"
-                    + " or by Enter in the terminal of 'ottla cluster'.";
+    static final String OWN_SETTINGS = "with its own settings: by its service, by 'ottla start --config FILE',"
+            + " or by Enter in the terminal of 'ottla cluster'.";
 
-    private NodeRules() {}
+    private static final String START = "Start it " + OWN_SETTINGS;
+
+    private final ClusterState state;
+    private final PacketLoss loss;
+    private final RackFaults racks;
+    /** The partitions of each broker that does not run. */
+    private final Map<Integer, List<Partition>> held = new HashMap<>();
+
+    private NodeRules(ClusterState state) {
+        this.state = state;
+        this.loss = PacketLoss.in(state);
+        this.racks = RackFaults.in(state);
+        state.brokers().stream().filter(one -> !one.isRunning()).forEach(one -> held.put(one.id(), new ArrayList<>()));
+        if (!held.isEmpty()) {
+            state.partitions()
+                    .forEach(partition -> partition.replicas().stream()
+                            .filter(held::containsKey)
+                            .forEach(id -> held.get(id).add(partition)));
+        }
+    }
 
     static List<Finding> apply(ClusterState state) {
+        NodeRules rules = new NodeRules(state);
         List<Finding> findings = new ArrayList<>();
-        PacketLoss loss = PacketLoss.in(state);
-        state.quorum().ifPresent(quorum -> findings.addAll(ofQuorum(state, quorum, loss)));
-        state.brokers().forEach(broker -> ofPresence(state, broker, loss).ifPresent(findings::add));
+        state.quorum().ifPresent(quorum -> findings.addAll(rules.ofQuorum(quorum)));
+        rules.racks.faults().forEach(fault -> findings.add(rules.ofRack(fault)));
+        state.brokers().forEach(broker -> rules.ofPresence(broker).ifPresent(findings::add));
         return findings;
     }
 
@@ -44,7 +65,7 @@ final class NodeRules {
                 .remedy("Start a majority of the controllers, and check that all nodes reach them.");
     }
 
-    private static List<Finding> ofQuorum(ClusterState state, Quorum quorum, PacketLoss loss) {
+    private List<Finding> ofQuorum(Quorum quorum) {
         if (!quorum.isActive()) {
             Absences hung = Absences.of(
                     state,
@@ -59,12 +80,13 @@ final class NodeRules {
                                     .remedy(
                                             "Bring those disks back, and check that a majority of the controllers runs."));
         }
-        // A node that is also a broker, and does not run, loses packets or has a disk that hangs, has a finding as
-        // that.
+        // A node that is also a broker, and does not run, loses packets, has a disk that hangs or lies in a rack
+        // with a fault, has a finding as that.
         return quorum.away().stream()
                 .filter(voter -> state.broker(voter.id()).map(Broker::isRunning).orElse(true))
                 .filter(voter ->
                         !loss.isSuspect(voter.id()) && state.hangOf(voter.id()).isEmpty())
+                .filter(voter -> racks.of(voter.id()).isEmpty())
                 .map(NodeRules::away)
                 .toList();
     }
@@ -97,15 +119,19 @@ final class NodeRules {
     }
 
     /** One finding at most, since a disk that hangs or a closed port also makes a broker look silent or down. */
-    private static Optional<Finding> ofPresence(ClusterState state, Broker broker, PacketLoss loss) {
+    private Optional<Finding> ofPresence(Broker broker) {
+        boolean isExplained = racks.of(broker.id()).isPresent();
+        if (isExplained && !broker.isRunning()) {
+            return Optional.empty();
+        }
         return state.hangOf(broker.id())
                 .map(words -> hangs(broker, words))
-                .or(() -> loss.about(broker.id()))
+                .or(() -> loss.about(broker.id()).filter(any -> !isExplained))
                 .or(() -> AddressRules.apply(state, broker))
                 .or(() -> switch (broker.presence()) {
-                    case RUNNING -> unreached(state, broker, loss);
-                    case DOWN -> Optional.of(down(state, broker));
-                    case SILENT -> Optional.of(silent(state, broker));
+                    case RUNNING -> unreached(broker);
+                    case DOWN -> Optional.of(down(broker));
+                    case SILENT -> Optional.of(silent(broker));
                 });
     }
 
@@ -117,24 +143,32 @@ final class NodeRules {
     }
 
     /** The fault is that of the broker that several others miss. If only one misses it, that one is named. */
-    private static Optional<Finding> unreached(ClusterState state, Broker broker, PacketLoss loss) {
+    private Optional<Finding> unreached(Broker broker) {
         List<Broker> others = state.missing(broker.id()).stream()
-                .filter(other -> !loss.isBetween(other.id(), broker.id()))
+                .filter(other -> !loss.isBetween(other.id(), broker.id()) && !racks.isBetween(other, broker))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        Broker first = others.getFirst();
+        Broker first = others.stream()
+                .filter(other -> !other.findsLate(broker.id()))
+                .findFirst()
+                .orElse(others.getFirst());
+        boolean isLate = first.findsLate(broker.id());
         return Optional.of(Finding.of(
                         Kind.BROKER_UNREACHED,
                         Subject.ofNode(others.size() == 1 ? first.id() : broker.id()),
-                        "Broker " + broker.id() + " is out of reach of " + numbered(others))
+                        "Broker " + broker.id() + (isLate ? " answers too late for " : " is out of reach of ")
+                                + numbered(others))
                 .because("Broker " + first.id() + " says: "
                         + first.signAbout(broker.id(), Sign.Type.UNREACHED)
                                 .orElseThrow()
                                 .detail() + ".")
-                .remedy("Connect to that address from the machine of broker " + first.id()
-                        + ", and remove the obstacle."));
+                .remedy(
+                        isLate
+                                ? "Give these brokers more CPU time or memory, or less work."
+                                : "Connect to that address from the machine of broker " + first.id()
+                                        + ", and remove the obstacle."));
     }
 
     static String numbered(List<Broker> brokers) {
@@ -162,40 +196,65 @@ final class NodeRules {
         };
     }
 
-    private static Finding down(ClusterState state, Broker broker) {
+    private Finding down(Broker broker) {
+        String rack = broker.rack()
+                .filter(name ->
+                        state.racks().size() > 1 && state.racks().get(name).size() == 1)
+                .map(name -> " It is the only broker of rack " + name + ".")
+                .orElse("");
         Finding down = Finding.of(Kind.BROKER_DOWN, Subject.ofNode(broker.id()), "Broker " + broker.id() + " is down")
-                .because("The controller has fenced it." + at(broker));
-        String start = bringBack(broker);
-        List<Partition> own = state.partitions()
-                .filter(partition -> partition.replicas().contains(broker.id()))
-                .toList();
+                .because("The controller has fenced it." + at(broker) + rack)
+                .remedy(bringBack(broker));
+        return orRemove(down, List.of(broker.id()), Integer.toString(broker.id()));
+    }
+
+    private Finding ofRack(RackFaults.Fault fault) {
+        Finding finding = fault.finding();
+        return finding.kind() == Kind.BROKER_DOWN
+                ? orRemove(
+                        finding,
+                        List.copyOf(fault.brokers()),
+                        "--rack=" + finding.subject().rack(),
+                        "--fewer-racks")
+                : finding;
+    }
+
+    /**
+     * Adds the way to do without brokers that are down, if there is one.
+     *
+     * @param drained the arguments that name them to {@code ottla drain}
+     */
+    private Finding orRemove(Finding down, List<Integer> ids, String... drained) {
         if (!state.seesAllTopics()) {
-            return down.remedy(start);
+            return down;
         }
+        String goneForGood =
+                down.remedy() + " Only if " + (ids.size() == 1 ? "it" : "the rack") + " is gone for good, ";
+        List<Partition> own = ids.stream().flatMap(id -> held.get(id).stream()).toList();
         if (own.isEmpty()) {
             return down.remedy(
-                    start + " Only if it is gone for good, remove it:",
+                    goneForGood + (ids.size() == 1 ? "remove it:" : "remove each of its brokers:"),
                     "kafka-cluster",
                     "unregister",
                     CONNECTION,
                     "--id",
-                    Integer.toString(broker.id()));
+                    ids.getFirst().toString());
         }
         int running = state.runningIds().size();
+        List<String> command = new ArrayList<>(List.of("drain"));
+        command.addAll(List.of(drained));
+        command.addAll(List.of("--apply", CONNECTION));
         return own.stream().allMatch(one -> one.hasLeader() && one.replicas().size() <= running)
-                ? down.remedy(
-                        start + " Only if it is gone for good, move its replicas to the others:",
-                        "drain",
-                        Integer.toString(broker.id()),
-                        "--apply",
-                        CONNECTION)
-                : down.remedy(start);
+                ? down.remedy(goneForGood + "move its replicas to the others:", command.toArray(String[]::new))
+                : down;
     }
 
-    private static Finding silent(ClusterState state, Broker broker) {
+    private Finding silent(Broker broker) {
         Finding silent =
                 Finding.of(Kind.BROKER_SILENT, Subject.ofNode(broker.id()), "No answer from broker " + broker.id());
-        List<Broker> others = state.missing(broker.id());
+        List<Broker> others = state.missing(broker.id()).stream()
+                .filter(other -> !other.findsLate(broker.id()))
+                .toList();
         boolean hasNoProcess = broker.silence()
                 .filter(one -> one.type() == Silence.Type.NO_PROCESS)
                 .isPresent();
@@ -207,7 +266,9 @@ final class NodeRules {
                             + "." + at(broker))
                     .remedy(OPEN_PORT);
         }
-        long led = state.partitions().filter(one -> one.leader() == broker.id()).count();
+        long led = held.get(broker.id()).stream()
+                .filter(one -> one.leader() == broker.id())
+                .count();
         return silent.because("It counts as active, and leads " + some(led, "partition") + "." + at(broker))
                 .remedy(
                         hasNoProcess

@@ -35,6 +35,7 @@ record SignRules(int brokerId, Sign sign) {
             case DISK_HANGS,
                     UNREACHED,
                     LARGE_PACKETS_LOST,
+                    ANSWERS_LATE,
                     DISK_SLOW,
                     DISK_FILLS,
                     REPLICA_FULL,

@@ -25,7 +25,8 @@ public record Status(ClusterState state, List<Finding> findings) {
                         SignRules.apply(state),
                         MirrorRules.apply(state),
                         ClientRules.apply(state),
-                        SettingRules.apply(state))
+                        SettingRules.apply(state),
+                        SpreadRules.apply(state))
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Finding::kind))
                 .toList();

@@ -7,15 +7,16 @@ import io.ottla.broker.observe.status.sign.Sign;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** The brokers that carry on while a node is stopped. They have just answered, and their disks do not hang. */
+/** The brokers that carry on while some nodes are stopped. They have just answered, and their disks do not hang. */
 final class Stayers {
     /** For each of them, the brokers that it cannot reach. */
     private final Map<Integer, List<Integer>> unreached = new HashMap<>();
 
-    Stayers(ClusterState state, int stoppingId) {
+    Stayers(ClusterState state, Set<Integer> stopping) {
         for (Broker broker : state.brokers()) {
-            if (broker.id() != stoppingId
+            if (!stopping.contains(broker.id())
                     && broker.isRunning()
                     && state.hangOf(broker.id()).isEmpty()) {
                 unreached.put(

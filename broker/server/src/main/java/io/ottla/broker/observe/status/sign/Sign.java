@@ -60,6 +60,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         UNREACHED,
         /** Explains an {@link #UNREACHED}: small messages pass. The amount is the id of the other broker. */
         LARGE_PACKETS_LOST,
+        /** Explains an {@link #UNREACHED}: one of the two brokers is overloaded. The amount is the id of the other. */
+        ANSWERS_LATE,
         /** The detail is its first offset. */
         TRANSACTION_HANGS,
         TRANSACTION_ABORTED,

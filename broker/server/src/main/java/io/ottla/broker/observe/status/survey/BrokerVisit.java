@@ -58,6 +58,7 @@ final class BrokerVisit {
     private boolean hasAnswered;
     private List<Sign> signs = List.of();
     private boolean withholdsSigns;
+    private boolean isCordoned;
     private Optional<Silence> silence = Optional.empty();
 
     /** A group with its offsets. */
@@ -132,7 +133,9 @@ final class BrokerVisit {
             gaps.accept(Survey.CLUSTER_REFUSED);
             return false;
         }
-        for (DescribeLogDirsResult folder : reply.orThrow(Reply::reason)) {
+        List<DescribeLogDirsResult> described = reply.orThrow(Reply::reason);
+        isCordoned = described.stream().allMatch(one -> one.isCordoned() || one.errorCode() != ErrorCode.NONE.code());
+        for (DescribeLogDirsResult folder : described) {
             folder.topics().forEach(this::noteStored);
             String largest = folder.topics().stream()
                     .max(Comparator.comparingLong(BrokerVisit::sizeOf))
@@ -224,14 +227,22 @@ final class BrokerVisit {
 
     /** The broker, with the address at which it has answered. */
     Entry.Member member() {
-        return new Entry.Member(member.id(), reachedAt, member.isFenced());
+        return new Entry.Member(member.id(), reachedAt, member.isFenced(), member.rack());
     }
 
     Broker broker() {
         boolean isSilent = silence.filter(one -> one.answersAt().isEmpty()).isPresent();
         Presence answering = isSilent ? Presence.SILENT : Presence.RUNNING;
         Presence presence = member.isFenced() ? Presence.DOWN : answering;
-        return new Broker(member.id(), member.address().toString(), presence, silence, List.copyOf(folders), signs);
+        return new Broker(
+                member.id(),
+                member.address().toString(),
+                presence,
+                silence,
+                List.copyOf(folders),
+                signs,
+                member.rack(),
+                isCordoned);
     }
 
     /** True if the broker tells no signs although the user has the right. It is Kafka then, or an earlier release. */

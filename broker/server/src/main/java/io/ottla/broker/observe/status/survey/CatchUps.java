@@ -6,25 +6,34 @@ import io.ottla.broker.observe.status.ClusterState.Topic;
 import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.job.JobKind;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Estimates how far replicas are that are out of sync, by the sizes of their logs and their leaders'. Kafka tells those too.
- *
- * @param logSizes by the id of the broker
- */
-record CatchUps(List<Topic> topics, Map<Integer, Map<TopicPartition, Long>> logSizes) {
+/** Estimates how far replicas are that are out of sync, by the sizes of their logs and their leaders'. Kafka tells those too. */
+final class CatchUps {
+    private final Map<Integer, Map<TopicPartition, Long>> logSizes;
+    private final Map<Integer, List<Partition>> outOfSync = new HashMap<>();
+
+    /** @param logSizes by the id of the broker */
+    CatchUps(List<Topic> topics, Map<Integer, Map<TopicPartition, Long>> logSizes) {
+        this.logSizes = logSizes;
+        topics.stream().flatMap(topic -> topic.partitions().stream()).forEach(one -> {
+            for (Integer id : one.replicas()) {
+                if (!one.inSync().contains(id)) {
+                    outOfSync.computeIfAbsent(id, any -> new ArrayList<>()).add(one);
+                }
+            }
+        });
+    }
+
     /** Leaves out the logs that the broker itself names as being copied. */
     List<Work> of(Broker broker) {
         Map<TopicPartition, Long> own = new HashMap<>(logSizes.getOrDefault(broker.id(), Map.of()));
         broker.work().stream().filter(work -> work.is(JobKind.COPY)).forEach(work -> own.remove(work.partition()));
-        return Work.bounded(topics.stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .filter(one -> one.replicas().contains(broker.id())
-                        && !one.inSync().contains(broker.id())
-                        && own.containsKey(one.name()))
+        return Work.bounded(outOfSync.getOrDefault(broker.id(), List.of()).stream()
+                .filter(one -> own.containsKey(one.name()))
                 .map(one -> of(one, own.get(one.name())))
                 .toList());
     }

@@ -9,6 +9,7 @@ import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The broker at which a survey begins, and the brokers that it knows.
@@ -16,7 +17,7 @@ import java.util.List;
  * @param members by rising id
  */
 public record Entry(PeerAddress address, String clusterId, List<Member> members) {
-    public record Member(int id, PeerAddress address, boolean isFenced) {}
+    public record Member(int id, PeerAddress address, boolean isFenced, Optional<String> rack) {}
 
     public static Entry ask(PeerAddress address, BrokerConnection broker) throws IOException {
         if (broker.offered(ApiKey.METADATA).isEmpty()) {
@@ -27,7 +28,11 @@ public record Entry(PeerAddress address, String clusterId, List<Member> members)
                 address,
                 registered.clusterId(),
                 registered.brokers().stream()
-                        .map(one -> new Member(one.brokerId(), new PeerAddress(one.host(), one.port()), one.isFenced()))
+                        .map(one -> new Member(
+                                one.brokerId(),
+                                new PeerAddress(one.host(), one.port()),
+                                one.isFenced(),
+                                Optional.ofNullable(one.rack())))
                         .sorted(Comparator.comparingInt(Member::id))
                         .toList());
     }

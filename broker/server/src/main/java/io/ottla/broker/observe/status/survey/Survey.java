@@ -69,8 +69,8 @@ public final class Survey {
         /** For a caller that has no memory for the groups. */
         STATUS_WITHOUT_GROUPS,
         /**
-         * Leaves out groups and transactions. Each voter has to prove that it is alive, and all brokers have to agree
-         * that a replica is in sync.
+         * Leaves out groups and transactions. Each voter has to prove that it is alive, and the newest metadata has
+         * to agree that a replica is in sync.
          */
         STOP
     }
@@ -106,7 +106,7 @@ public final class Survey {
                 gaps.add(TRANSACTIONS_HIDDEN);
             }
             Optional<Quorum> controllers = resultOf(quorum);
-            List<Topic> topics = confirmed(listed.topics(resultOf(moves)), visits);
+            List<Topic> topics = confirmed(threads, listed.topics(resultOf(moves)), visits);
             List<Broker> brokers = brokers(visits, topics);
             return new ClusterState(
                     nowMs,
@@ -246,8 +246,10 @@ public final class Survey {
     }
 
     /** Comes after all waiting, so that a stop is judged by the latest facts. */
-    private List<Topic> confirmed(List<Topic> topics, List<BrokerVisit> visits) {
-        return purpose == Purpose.STOP ? new AgreedReplicas(dialer).of(topics, running(visits)) : topics;
+    private List<Topic> confirmed(ExecutorService threads, List<Topic> topics, List<BrokerVisit> visits)
+            throws IOException, InterruptedException {
+        AgreedReplicas agreed = new AgreedReplicas(dialer);
+        return purpose == Purpose.STOP ? agreed.of(topics, all(threads, running(visits), agreed::positionOf)) : topics;
     }
 
     /** A refusal comes at once. So a coordinator that is late has let the question pass. */

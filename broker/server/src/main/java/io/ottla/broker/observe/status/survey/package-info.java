@@ -11,7 +11,7 @@
  *     LagSurvey    each leader   the ends of partitions, and the age of waiting records
  *     FlushSurvey  each broker   its default for flushes
  *   or, for a stop:
- *     AgreedReplicas  each broker   the replicas in sync
+ *     AgreedReplicas  each broker   its offset in the metadata log; then the newest, the replicas in sync
  * </pre>
  *
  * <p>Each task has a thread and a connection of its own, and the second round leaves out silent brokers. So any number

@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** For tests: the facts about a healthy cluster of three nodes, for a test to change. */
@@ -36,6 +38,8 @@ public final class Facts {
     public Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
 
     private final Map<Integer, Broker> brokers = new TreeMap<>();
+    private final Map<Integer, String> racks = new TreeMap<>();
+    final Set<Integer> cordoned = new TreeSet<>();
 
     public Facts() {
         ALL.forEach(id -> broker(id, Presence.RUNNING));
@@ -45,6 +49,26 @@ public final class Facts {
     public static Optional<Quorum> voters(Quorum.State... states) {
         var voters = IntStream.range(0, states.length).mapToObj(index -> new Quorum.Voter(index + 1, states[index]));
         return Optional.of(new Quorum(1, voters.toList()));
+    }
+
+    /** Puts the brokers from 1 on into these racks, and adds those that are missing. */
+    public Facts inRacks(String... names) {
+        for (int id = 1; id <= names.length; id++) {
+            racks.put(id, names[id - 1]);
+            if (!brokers.containsKey(id)) {
+                broker(id, Presence.RUNNING);
+            }
+        }
+        return this;
+    }
+
+    /** Lets a broker say that it cannot reach the others. */
+    public Facts misses(int id, Presence presence, List<Integer> others) {
+        List<Sign> signs = others.stream()
+                .map(other -> Sign.ofBroker(Sign.Type.UNREACHED, other, "no way to " + other))
+                .toList();
+        brokers.put(id, new Broker(id, "host:" + id, presence, Optional.empty(), List.of(), signs));
+        return this;
     }
 
     public Facts broker(int id, Presence presence) {
@@ -86,8 +110,18 @@ public final class Facts {
     }
 
     public ClusterState state() {
-        return new ClusterState(
-                0, "c", List.copyOf(brokers.values()), quorum, topics, groups, transactions, Durability.UNKNOWN, gaps);
+        List<Broker> placed = brokers.values().stream()
+                .map(one -> new Broker(
+                        one.id(),
+                        one.address(),
+                        one.presence(),
+                        one.silence(),
+                        one.folders(),
+                        one.signs(),
+                        Optional.ofNullable(racks.get(one.id())),
+                        cordoned.contains(one.id())))
+                .toList();
+        return new ClusterState(0, "c", placed, quorum, topics, groups, transactions, Durability.UNKNOWN, gaps);
     }
 
     List<Finding> findings() {

@@ -24,7 +24,15 @@ class StopCheckTest {
     private final Facts facts = new Facts();
 
     private StopCheck check(int nodeId, Kind... ignored) {
-        return StopCheck.of(facts.state(), nodeId, Set.of(ignored)).orElseThrow();
+        return StopCheck.of(facts.state(), new StopCheck.Nodes(List.of(nodeId), List.of()), Set.of(ignored));
+    }
+
+    private StopCheck checkRack(String rack, Integer... more) {
+        return StopCheck.of(facts.state(), new StopCheck.Nodes(List.of(more), List.of(rack)), Set.of());
+    }
+
+    private StopCheck checkAll(Integer... ids) {
+        return StopCheck.of(facts.state(), new StopCheck.Nodes(List.of(ids), List.of()), Set.of());
     }
 
     private List<Kind> obstacles(int nodeId) {
@@ -138,6 +146,53 @@ class StopCheckTest {
 
     @Test
     void aMistypedIdIsNoYes() {
-        assertThat(StopCheck.of(facts.state(), 7, Set.of())).isEmpty();
+        assertThat(new StopCheck.Nodes(List.of(1, 7), List.of()).lackIn(facts.state()))
+                .contains("the cluster has no broker or voter with the id 7");
+        assertThat(new StopCheck.Nodes(List.of(1), List.of("x"))
+                        .lackIn(facts.inRacks("a", "b").state()))
+                .contains("no broker has the rack 'x'; the racks are [a, b]");
+    }
+
+    @Test
+    void aRackMayStopOnceTheOtherRacksAreInSync() {
+        facts.inRacks("a", "b", "c", "a", "b", "c").topic("t", List.of(4, 5, 6), List.of(4, 5), 2);
+        assertThat(checkRack("a").verdict()).isEqualTo("Nodes 1, 4 may not stop yet");
+        assertThat(checkRack("c").verdict()).isEqualTo("Nodes 3, 6 may stop");
+
+        facts.topics.clear();
+        facts.topic("t", List.of(4, 5, 6), List.of(4, 5, 6), 2);
+        assertThat(checkRack("a").answer()).isEqualTo(Answer.YES);
+    }
+
+    @Test
+    void nodesThatMayEachStopMayNotStopTogether() {
+        facts.inRacks("a", "b", "c", "a", "b", "c").topic("t", List.of(1, 4, 5), List.of(1, 4, 5), 2);
+
+        assertThat(checkRack("a").isWorthWaiting()).isFalse();
+        assertThat(facts.command(Kind.REPLICAS_SHARE_RACK)).isEqualTo("ottla balance --apply --at");
+        assertThat(checkRack("a").obstacles().getFirst().command()).startsWith("balance");
+        assertThat(checkAll(4, 5).obstacles()).singleElement().satisfies(obstacle -> {
+            assertThat(obstacle.remedy()).startsWith("Stop fewer nodes");
+            assertThat(obstacle.command()).isEmpty();
+        });
+        assertThat(List.of(check(1), check(4), check(5))).allMatch(one -> one.answer() == Answer.YES);
+    }
+
+    @Test
+    void votersThatStopTogetherMustLeaveAMajority() {
+        assertThat(checkAll(1, 2).obstacles().getFirst().remedy()).startsWith("Stop at most 1 controller at once");
+        assertThat(check(1).answer()).isEqualTo(Answer.YES);
+
+        facts.quorum = Facts.voters(State.CAUGHT_UP, State.CAUGHT_UP, State.CAUGHT_UP, State.CAUGHT_UP, State.SILENT);
+        assertThat(checkAll(1, 2).obstacles()).map(Finding::kind).containsExactly(Kind.CONTROLLER_NEEDED);
+        assertThat(checkAll(1, 5).answer()).isEqualTo(Answer.YES);
+    }
+
+    @Test
+    void aYesForARackNamesTheNodesWhoseRackIsUnknown() {
+        facts.inRacks("a", "b");
+
+        assertThat(checkRack("a").verdict()).startsWith("Node 1 may stop. The rack of node 3 is unknown");
+        assertThat(checkRack("a", 3).verdict()).isEqualTo("Nodes 1, 3 may not stop");
     }
 }

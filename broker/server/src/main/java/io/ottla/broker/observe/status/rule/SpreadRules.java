@@ -1,0 +1,109 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.Finding.CONNECTION;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Partition;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Subject;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.controller.balance.RackLimit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules for replicas and controllers that would not survive the loss of a rack, although other places would. */
+final class SpreadRules {
+    private SpreadRules() {}
+
+    static List<Finding> apply(ClusterState state) {
+        if (state.racks().size() < 2) {
+            return List.of();
+        }
+        return Stream.concat(replicas(state).stream(), state.quorum().flatMap(quorum -> voters(state, quorum)).stream())
+                .toList();
+    }
+
+    /** The limit that {@code ottla balance} would keep. */
+    static RackLimit limitIn(ClusterState state) {
+        Map<Integer, String> racks = new HashMap<>();
+        Set<Integer> open = new HashSet<>();
+        for (Broker broker : state.brokers()) {
+            broker.rack().ifPresent(rack -> racks.put(broker.id(), rack));
+            if (broker.isRunning() && !broker.isCordoned()) {
+                open.add(broker.id());
+            }
+        }
+        return new RackLimit(racks, open::contains);
+    }
+
+    /** A partition on the move is judged by its target. */
+    private static Optional<Finding> replicas(ClusterState state) {
+        RackLimit limit = limitIn(state);
+        List<Partition> atRisk = state.partitions()
+                .map(one -> one.removing().isEmpty() ? one : one.afterMove())
+                .filter(one -> isAtRisk(one, limit))
+                .toList();
+        if (atRisk.isEmpty()) {
+            return Optional.empty();
+        }
+        long whole = atRisk.stream()
+                .filter(one ->
+                        limit.mostInOneRack(one.replicas()) == one.replicas().size())
+                .count();
+        boolean doAllRun = state.runningIds().size() == state.brokers().size();
+        return Optional.of(ReplicaRules.about(Kind.REPLICAS_SHARE_RACK, atRisk, "would not survive the loss of a rack")
+                .because(ReplicaRules.named(atRisk)
+                        + "So many replicas share a rack that acks=all would fail without that rack."
+                        + (whole == 0 ? "" : " One rack has all replicas of " + Words.some(whole, "partition") + "."))
+                .remedy(
+                        "Spread the replicas over the racks" + (doAllRun ? "" : " once all brokers run")
+                                + ". On a busy cluster, add --throttle:",
+                        "balance",
+                        "--apply",
+                        CONNECTION));
+    }
+
+    /** True if better places would keep the partition writable, or at least keep one of its replicas. */
+    private static boolean isAtRisk(Partition partition, RackLimit limit) {
+        int replicas = partition.replicas().size();
+        int left = replicas - limit.mostInOneRack(partition.replicas());
+        int leftAtBest = replicas - limit.forReplicas(replicas);
+        return (left == 0 && leftAtBest > 0) || (left < partition.needed() && leftAtBest >= partition.needed());
+    }
+
+    /** Only a controller that is also a broker tells its rack. */
+    private static Optional<Finding> voters(ClusterState state, Quorum quorum) {
+        int voters = quorum.voters().size();
+        int spare = (voters - 1) / 2;
+        if (Math.ceilDiv(voters, state.racks().size()) > spare) {
+            return Optional.empty();
+        }
+        Set<Integer> ids = quorum.voters().stream().map(Quorum.Voter::id).collect(Collectors.toSet());
+        for (var rack : state.racks().entrySet()) {
+            List<Integer> own = rack.getValue().stream()
+                    .map(Broker::id)
+                    .filter(ids::contains)
+                    .toList();
+            if (own.size() > spare) {
+                return Optional.of(Finding.of(
+                                Kind.CONTROLLERS_SHARE_RACK,
+                                Subject.ofRack(rack.getKey(), own.getFirst()),
+                                "No controller would be active after the loss of rack " + rack.getKey())
+                        .because("It has " + Words.numbered("controller", own) + ", of " + Words.some(voters, "voter")
+                                + ". Its partitions would get no new leaders.")
+                        .remedy("Add a controller in the rack that has the fewest, and remove one of rack "
+                                + rack.getKey() + "."));
+            }
+        }
+        return Optional.empty();
+    }
+}
