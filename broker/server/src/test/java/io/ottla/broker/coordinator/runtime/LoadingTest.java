@@ -234,7 +234,7 @@ class LoadingTest {
         var table =
                 diaries.broker.service.partitions().tableOf(topic.partition().name());
         OffsetRange damage = log.health().damage().getFirst();
-        table.shard().send(turn -> table.coldReads().skip(topic.partition(), damage, damage.fromOffset()));
+        table.shard().send(turn -> table.coldReads().skipBy((partition, range, offset) -> range.equals(damage)));
 
         diaries.broker.advance(2_000);
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("rain");
