@@ -1,5 +1,6 @@
 package io.ottla.storage.log.repair;
 
+import java.util.stream.IntStream;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
@@ -20,6 +21,11 @@ final class DamagedSegment {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int CRC_AT = 17;
     private static final int UNKNOWN = -1;
+
+    private static final int MARKER_BYTES_MIN = 78;
+
+    /** After a compaction, a marker's timestamp takes up to 9 more bytes. */
+    private static final int MARKER_BYTES_MAX = 87;
 
     private final RepairPlan plan;
     private final LogSegment segment;
@@ -111,6 +117,39 @@ final class DamagedSegment {
                 && old.lastOffsetDelta() == batch.lastOffsetDelta()
                 && old.recordCount() == batch.recordCount()
                 && old.length() == batch.length();
+    }
+
+    /**
+     * The transaction marker at the start of a hole, if its CRC confirms it with one byte corrected. Without the marker, the
+     * records before the hole would share the outcome of their producer's next transaction.
+     */
+    Optional<RecordBatch> correctedMarker(OffsetRange hole) {
+        long offset = claimedOffset().filter(hole::contains).orElse(hole.fromOffset());
+        int epoch = epochs.epochForOffset(offset).orElse(RecordBatch.NO_LEADER_EPOCH);
+        return IntStream.rangeClosed(MARKER_BYTES_MIN, MARKER_BYTES_MAX)
+                .boxed()
+                .flatMap(size -> next(size).stream())
+                .map(bytes -> bytes.putLong(offset)
+                        .putInt(bytes.limit() - RecordBatch.LENGTH_PREFIX_SIZE)
+                        .putInt(epoch)
+                        .put(RecordBatch.MAGIC)
+                        .rewind())
+                .flatMap(bytes -> correct(bytes).stream())
+                .findFirst();
+    }
+
+    private static Optional<RecordBatch> correct(ByteBuffer bytes) {
+        RecordBatch batch = RecordBatch.at(bytes, 0);
+        for (int at = CRC_AT; at < bytes.limit(); at++) {
+            // The last step brings the byte back to its value.
+            for (int step = 0; step < 1 << Byte.SIZE; step++) {
+                bytes.put(at, (byte) (bytes.get(at) + 1));
+                if (batch.isControl() && batch.isCrcValid()) {
+                    return Optional.of(batch);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** True if the file had no further batch below {@code offset}. */

@@ -181,11 +181,18 @@ public final class SegmentRepair {
         });
     }
 
-    /** Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. */
+    /** Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. A marker stays if it can be corrected. */
     public Next leaveOut(long toOffset) {
         return step(() -> {
             if (claimedOffset.isEmpty()) {
-                nextOffset = Math.min(toOffset, damagedToOffset);
+                OffsetRange hole = new OffsetRange(nextOffset, Math.min(toOffset, damagedToOffset));
+                Optional<RecordBatch> marker = old.correctedMarker(hole);
+                if (marker.isPresent()) {
+                    old.pass(marker.get(), true);
+                    write(marker.get().bytes());
+                } else {
+                    nextOffset = hole.toOffset();
+                }
                 differs = true;
             }
             claimedOffset = Optional.empty();

@@ -2,12 +2,14 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.segment.AbortedTransaction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 @Guarantee("given-up-range")
 class GivenUpRangeTest {
+    private static final long PRODUCER_ID = 1L << 41;
+
     @Test
     void anotherPartitionLosesNothingIfItsLeaderFailsAfterwards() {
         try (var cluster = new SimulatedCluster(new ClusterPlan(Pace.USUAL, 3, 1, Set.of()), new SplittableRandom(1))) {
@@ -44,17 +48,6 @@ class GivenUpRangeTest {
         }
     }
 
-    private static HoleReport giveUp(ScriptedPartition partition, OffsetRange... wanted) {
-        List<HoleReport> reports = new ArrayList<>();
-        partition.await("a leader has asked the replicas", () -> {
-            partition.cluster.operator().giveUp(partition.id(), List.of(wanted), reports::add);
-            partition.cluster.run(300);
-            reports.removeIf(report -> report.refusal().isPresent());
-            return !reports.isEmpty();
-        });
-        return reports.getFirst();
-    }
-
     @Test
     void onlyTheRecordsInTheRangeThatNoRunningReplicaHasAreLost() {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
@@ -72,7 +65,7 @@ class GivenUpRangeTest {
                             .allMatch(node ->
                                     partition.log(node).coldReads().damageAt(9).isPresent()));
 
-            HoleReport named = giveUp(partition);
+            HoleReport named = partition.giveUp();
             assertThat(named.holes())
                     .containsExactly(new OffsetRange(3, 4), new OffsetRange(5, 6), new OffsetRange(9, 10));
             assertThat(named.absent()).containsExactly(3);
@@ -80,7 +73,7 @@ class GivenUpRangeTest {
             assertThat(partition.log(partition.state().leader()).coldReads().damageAt(3))
                     .isPresent();
             partition.await("both logs have only the last hole", () -> {
-                giveUp(partition, new OffsetRange(0, 9));
+                partition.giveUp(new OffsetRange(0, 9));
                 return Stream.of(1, 2)
                         .allMatch(
                                 node -> partition.log(node).health().damage().equals(List.of(new OffsetRange(9, 10))));
@@ -90,6 +83,38 @@ class GivenUpRangeTest {
             partition.awaitSound();
 
             assertThat(partition.offsets(1)).containsExactly(0L, 1L, 2L, 4L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
+        }
+    }
+
+    /** The damaged byte is the marker's offset, length, CRC, attributes, producer or outcome. */
+    @ParameterizedTest
+    @CsvSource({"true, 69", "false, 69", "true, 7", "false, 11", "true, 18", "false, 22", "true, 50"})
+    void aTransactionKeepsItsOutcomeIfItsMarkerIsGivenUp(boolean commits, int damagedByte) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            for (int epoch : List.of(0, 1)) {
+                partition.append(partition.batch("key").producer(PRODUCER_ID, (short) epoch, 0).transactional());
+                partition.append(partition.marker(PRODUCER_ID, epoch + 1, commits == (epoch == 0)));
+            }
+            partition.fill(4);
+            partition.cluster.host(3).kill();
+            partition.cluster.log().expectFindings();
+            for (int node : List.of(1, 2)) {
+                Path segment = partition.segments(node).getFirst();
+                long position = partition.files(node).batches(segment).get(1).position();
+                partition.files(node).flipBit(segment, Byte.SIZE * (position + damagedByte) + 2);
+            }
+            List.of(1, 2).forEach(partition::awaitDamage);
+
+            partition.await("both logs are sound", () -> {
+                partition.giveUp(new OffsetRange(0, 4));
+                return Stream.of(1, 2).allMatch(node -> partition.log(node).repairs().due().isEmpty());
+            });
+
+            for (int node : List.of(1, 2)) {
+                assertThat(partition.log(node).abortedTransactions(0, 4))
+                        .extracting(AbortedTransaction::firstOffset)
+                        .containsExactly(commits ? 2L : 0L);
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.repair.HoleReport;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.ReplicaMoves;
@@ -164,12 +166,16 @@ final class ScriptedPartition implements AutoCloseable {
 
     /** The marker has the next epoch. Otherwise, it would stay for as long as the log knows the producer. */
     BatchBuilder abort(long producerId) {
-        TransactionMarker abort = new TransactionMarker(false, 0);
+        return marker(producerId, 1, false);
+    }
+
+    BatchBuilder marker(long producerId, int epoch, boolean commits) {
+        TransactionMarker marker = new TransactionMarker(commits, 0);
         return new BatchBuilder()
-                .producer(producerId, (short) 1, -1)
+                .producer(producerId, (short) epoch, -1)
                 .transactional()
                 .control()
-                .append(nowMs(), abort.key(), abort.value());
+                .append(nowMs(), marker.key(), marker.value());
     }
 
     /** The keys that have a value in a node's log. */
@@ -228,6 +234,28 @@ final class ScriptedPartition implements AutoCloseable {
                                 && path.toString().endsWith(".cleaned")
                         ? Optional.of(new DiskFullException(path, null))
                         : Optional.empty());
+    }
+
+    /** Like {@link #blockRepairs}, but the segment at offset 0 can be written. */
+    void blockLaterRepairs(int node) {
+        cluster.host(node)
+                .disk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE
+                                && path.toString().matches(".*[1-9]0*\\.log\\.cleaned")
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+    }
+
+    /** Asks the leader until it answers. Returns the holes that it has found. */
+    HoleReport giveUp(OffsetRange... wanted) {
+        List<HoleReport> reports = new ArrayList<>();
+        await("a leader has asked the replicas", () -> {
+            cluster.operator().giveUp(id(), List.of(wanted), reports::add);
+            cluster.run(300);
+            reports.removeIf(report -> report.refusal().isPresent());
+            return !reports.isEmpty();
+        });
+        return reports.getFirst();
     }
 
     void lose(int node, int segment) {
