@@ -357,9 +357,9 @@ public final class PartitionLog {
         return guard.runRepeatable("reading", () -> reader.aborted(fromOffset, toOffset));
     }
 
-    /** True if a transaction of {@code slice} may have ended in a lost segment. It would then pass for committed. */
+    /** True if a transaction of {@code slice} may have ended in a segment that is lost or not rebuilt yet. It would then pass for committed. */
     public boolean mayLackMarker(long startOffset, LogSlice slice) {
-        return log.health.isDamaged() && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
+        return log.health.mayLackRecords() && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
     }
 
     // Removing records.

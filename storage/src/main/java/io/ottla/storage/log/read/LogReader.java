@@ -1,5 +1,6 @@
 package io.ottla.storage.log.read;
 
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.state.LogState;
@@ -105,9 +106,9 @@ public final class LogReader {
     }
 
     public boolean mayLackMarker(long startOffset, LogSlice slice) throws IOException {
-        if (slice.isEmpty()
-                || log.health.damage().stream()
-                        .noneMatch(range -> range.toOffset() > startOffset && endsSegment(range))) {
+        boolean isDoubtful = startOffset < log.health.rebuild().map(Rebuild::nextOffset).orElse(0L)
+                || log.health.damage().stream().anyMatch(range -> range.toOffset() > startOffset && endsSegment(range));
+        if (slice.isEmpty() || !isDoubtful) {
             return false;
         }
         int index = log.segments.floor(slice.segmentBaseOffset());

@@ -1,5 +1,6 @@
 package io.ottla.storage.log.tier;
 
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.cut.LogRetention;
@@ -84,7 +85,7 @@ public final class LogTier {
         });
     }
 
-    /** The files of a closed segment. Empty until it is flushed, its transactions have ended, and it has no known damage. */
+    /** The files of a closed segment. Empty until it is flushed, its transactions have ended, and it awaits no repair. */
     public Optional<SegmentUpload> upload(long baseOffset) {
         int index = log.segments.floor(baseOffset);
         if (index < 0
@@ -95,6 +96,7 @@ public final class LogTier {
         long endOffset = log.endOfSegment(index);
         if (endOffset <= log.logStartOffset()
                 || endOffset > Math.min(guard.lastStableOffset(), flusher.recoveryPoint())
+                || endOffset > log.health.rebuild().map(Rebuild::nextOffset).orElse(endOffset)
                 || log.health.damage().stream()
                         .anyMatch(range -> range.fromOffset() < endOffset && range.toOffset() > baseOffset)) {
             return Optional.empty();

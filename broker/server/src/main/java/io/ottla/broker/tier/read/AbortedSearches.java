@@ -76,7 +76,7 @@ final class AbortedSearches {
                 log,
                 partition.leadership().epoch(),
                 log.truncations(),
-                log.health().isDamaged(),
+                log.health().mayLackRecords(),
                 toOffset);
         if (piece.aborted == null || !piece.aborted.scope.equals(scope) || piece.aborted.fromOffset > fromOffset) {
             piece.aborted = new Search(scope, fromOffset);
