@@ -9,7 +9,7 @@ package io.ottla.storage.log;
  *     beyond the end of an unfinished copy
  */
 public record CompactionMarks(long removedOffset, long cleanedOffset) {
-    /** The removed offset that a half rebuilt follower tells, since its gaps may have held any record. */
+    /** The removed offset that a stale or half rebuilt follower tells, since its gaps may have held any record. */
     public static final long UNFIT = Long.MAX_VALUE - 1;
 
     public boolean isUnfit() {

@@ -57,8 +57,9 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
      *
      * @param firstOffset {@link Long#MAX_VALUE} if the replica has no batch from the asked offset on
      * @param appliedOffset below it, the replica may lack a tombstone or a marker because that has done its work
+     * @param isUnfit true if the replica waits for a rebuild from its leader
      */
-    public record Extent(long firstOffset, long endOffset, long appliedOffset) {}
+    public record Extent(long firstOffset, long endOffset, long appliedOffset, boolean isUnfit) {}
 
     public static boolean isOne(FetchRequest request) {
         return !request.unknownTaggedFields().isEmpty()
@@ -147,13 +148,13 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         CompactionMarks marks = marksIn(data);
         long appliedOffset = Math.min(Math.min(marks.removedOffset(), marks.cleanedOffset()), data.highWatermark());
         if (isEmpty(data)) {
-            return Optional.of(new Extent(Long.MAX_VALUE, offset, appliedOffset));
+            return Optional.of(new Extent(Long.MAX_VALUE, offset, appliedOffset, marks.isUnfit()));
         }
         List<RecordBatch> batches = soundIn(recordsIn(data), offset, Long.MAX_VALUE);
         return batches.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Extent(
-                        batches.getFirst().baseOffset(), batches.getLast().nextOffset(), appliedOffset));
+                        batches.getFirst().baseOffset(), batches.getLast().nextOffset(), appliedOffset, marks.isUnfit()));
     }
 
     private static Answer answerIn(PartitionData data, long offset) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.log.repair.LogRebuilds;
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.wire.api.PrivateTags;
@@ -26,8 +27,9 @@ public record CompactionNews(CompactionMarks marks, long lackedOffset) {
             return Optional.empty();
         }
         CompactionMarks marks = compactor.marks().get();
-        if (!partition.leadership().leads()
-                && partition.log().rebuilds().unfitRange().isPresent()) {
+        LogRebuilds rebuilds = partition.log().rebuilds();
+        boolean isUnfit = partition.leadership().inSync() ? rebuilds.unfitRange().isPresent() : rebuilds.fetches();
+        if (isUnfit && !partition.leadership().leads()) {
             marks = new CompactionMarks(CompactionMarks.UNFIT, marks.cleanedOffset());
         }
         return Optional.of(new CompactionNews(marks, partition.lackedOffset()));

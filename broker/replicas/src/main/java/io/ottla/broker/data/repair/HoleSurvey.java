@@ -22,7 +22,8 @@ import java.util.function.Consumer;
  * </pre>
  *
  * <p>A follower answers with its first sound batches from the asked offset on. An error tells nothing, and ends the
- * pass: a replica that is offline, for example, may return with the records.
+ * pass: a replica that is offline, for example, may return with the records. A follower that is being rebuilt does
+ * not count. It waits for this leader, whose repair has taken those of its records that fit.
  */
 final class HoleSurvey {
     /** Sizes a fetch by its range. A fetch that is too small only takes more questions. */
@@ -82,7 +83,8 @@ final class HoleSurvey {
             ask(
                     index + 1,
                     range,
-                    recordsIn(answer.get(), range)
+                    answer.filter(extent -> !extent.isUnfit())
+                            .flatMap(extent -> recordsIn(extent, range))
                             .filter(found -> found.fromOffset() < earliest.fromOffset())
                             .orElse(earliest));
         });

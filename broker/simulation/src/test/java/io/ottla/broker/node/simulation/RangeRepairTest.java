@@ -3,6 +3,9 @@ package io.ottla.broker.node.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.broker.api.Records;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.job.JobKind;
@@ -135,13 +138,7 @@ class RangeRepairTest {
         deleteKey();
         compactUntilGone(7, List.of(3));
         partition.restart(3, () -> partition.lose(3, 0));
-        // The second segment cannot be written.
-        cluster.host(3)
-                .disk()
-                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE
-                                && path.toString().matches(".*[1-9]\\.log\\.cleaned")
-                        ? Optional.of(new DiskFullException(path, null))
-                        : Optional.empty());
+        partition.blockLaterRepairs(3);
         partition.await("the value is back", () -> partition.keys(3).contains("deleted"));
 
         assertThat(partition.read(3, 0).errorCode()).isZero();
@@ -160,6 +157,79 @@ class RangeRepairTest {
         partition.awaitSound();
         assertThat(partition.keys(3)).doesNotContain("deleted");
         assertThat(partition.log(3).truncations()).isZero();
+    }
+
+    @Test
+    void twoHalfRebuiltReplicasGoOnOnceTheRestIsGivenUp() {
+        List<Integer> both = List.of(2, 3);
+        pauseCompaction(1);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        deleteKey();
+        compactUntilGone(7, both);
+        cluster.operator().prefer(partition.id(), 1);
+        for (int node : both) {
+            partition.lose(node, 0);
+            partition.blockLaterRepairs(node);
+        }
+        partition.await("both have begun", () -> both.stream().allMatch(node -> partition.rebuiltOffset(node) > 0));
+        cluster.host(1).kill();
+        both.forEach(node -> cluster.host(node).disk().heal());
+
+        assertThat(partition.giveUp().holes()).containsExactly(new OffsetRange(3, 8));
+        partition.await("both are sound", () -> {
+            partition.giveUp(new OffsetRange(3, 8));
+            return both.stream().allMatch(node -> partition.rebuiltOffset(node) < 0);
+        });
+
+        both.forEach(node -> assertThat(partition.offsets(node)).contains(0L, 2L, 3L, 4L, 5L, 6L, 8L));
+    }
+
+    private void assertThatTheRebuildHidesTheAbortedRecord(long offset) {
+        partition.await("the first segment is rebuilt", () -> partition.rebuiltOffset(3) > 0);
+        assertThat(partition.offsets(3)).contains(offset);
+        assertThat(Records.batches(partition.read(3, 0).records())).noneMatch(RecordBatch::isTransactional);
+        assertThat(partition.log(3).tier().upload(3)).isEmpty();
+
+        cluster.host(3).disk().heal();
+        partition.awaitSound();
+        assertThat(partition.read(3, 0).abortedTransactions())
+                .hasSize(partition.offsets(3).contains(offset) ? 1 : 0);
+    }
+
+    @Test
+    void anAbortedRecordThatARebuildBringsBackStaysHidden() {
+        compactOnlyOnNode3(200);
+        partition.fill(1);
+        partition.append(partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.fill(5);
+        partition.append(partition.abort(PRODUCER_ID));
+        compactUntilGone(7, List.of(3));
+
+        partition.restart(3, () -> partition.lose(3, 0));
+        partition.blockLaterRepairs(3);
+
+        assertThatTheRebuildHidesTheAbortedRecord(1);
+    }
+
+    @Test
+    void anAbortedRecordThatAStartCouldNotReadStaysHidden() {
+        partition.append(partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.fill(1);
+        cluster.host(3).kill();
+        partition.flip(3, 0);
+        cluster.network().block(3, 1);
+        partition.start(3);
+        partition.blockRepairs(3);
+        cluster.network().mend();
+        partition.fill(2);
+        partition.append(partition.abort(PRODUCER_ID));
+        partition.fill(6);
+        partition.await("the marker is flushed", () -> partition.log(3).recoveryPoint() > 6);
+
+        cluster.host(3).disk().heal();
+        partition.blockLaterRepairs(3);
+
+        assertThatTheRebuildHidesTheAbortedRecord(0);
     }
 
     @ParameterizedTest
