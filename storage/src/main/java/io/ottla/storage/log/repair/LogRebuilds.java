@@ -126,7 +126,8 @@ public final class LogRebuilds {
         long endOffset = repair.endOffset();
         boolean isFirst = repair.producers.beginsWithNone(repair.plan);
         long cleanedOffset = Math.max(sourceCleanedOffset, repair.plan.range().fromOffset());
-        Invariant.check(endOffset > known.nextOffset(), "a rebuild moves forward", endOffset, known.nextOffset());
+        // A lost segment is repaired with the one before it, so the end may lie in the done part.
+        Invariant.check(endOffset > baseOffset, "a rebuilt segment has offsets", endOffset, baseOffset);
         try {
             log.snapshots.deleteWhere(offset -> offset < endOffset && (isFirst || offset > baseOffset));
             log.snapshots.replace(endOffset, repair.producers.snapshot());

@@ -39,9 +39,11 @@ final class GapGate {
         partition.noteLacked(news.isPresent() ? news.get().lackedOffset() : Long.MAX_VALUE);
         // Compaction leaves uncommitted records alone.
         boolean lacksNothing = partition.leadership().inSync() && log.logEndOffset() >= data.highWatermark();
-        boolean isHarmless =
-                lacksNothing || !partition.settings().log().cleanup().compacts();
+        // A log keeps its gaps when its topic is no longer compacted.
+        boolean isHarmless = lacksNothing
+                || (news.isEmpty() && !partition.settings().log().cleanup().compacts());
         if (!isHarmless) {
+            forgetDeletedTransactions(log, turn.nowMs());
             renew(one, theirs, records, sentMs, turn.nowMs());
         }
         if (records.hasRemaining()) {
@@ -50,6 +52,14 @@ final class GapGate {
                     .beforeCopy(theirs.map(CompactionMarks::cleanedOffset).orElse(0L));
         }
         return isHarmless ? () -> true : () -> pass(one, theirs, data.highWatermark(), turn);
+    }
+
+    /** An empty log passes any gap, so it must not wait for a marker that the gap may have held. */
+    private static void forgetDeletedTransactions(PartitionLog log, long nowMs) {
+        if (log.logStartOffset() == log.stagedEndOffset()
+                && !log.producers().inTransaction().isEmpty()) {
+            log.truncateFullyAndStartAt(log.logEndOffset(), nowMs);
+        }
     }
 
     private static void renew(

@@ -152,7 +152,7 @@ final class RebuildSource {
                     sent.batches().stream().mapToInt(RecordBatch::sizeInBytes).sum(),
                     turn);
         }
-        if (partition.log().compactor().isCompacted() && !isPermitted(sent, repair, offset, sentMs)) {
+        if ((isStale() || partition.log().compactor().isCompacted()) && !isPermitted(sent, repair, offset, sentMs)) {
             return new Delivery.Outdated();
         }
         last = Optional.of(sent);

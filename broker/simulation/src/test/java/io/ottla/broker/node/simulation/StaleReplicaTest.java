@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.log.CutFile;
 import io.ottla.testkit.Guarantee;
@@ -68,6 +69,69 @@ class StaleReplicaTest {
 
         absence.check();
         assertThat(partition.keys(3)).isEqualTo(partition.keys(1));
+    }
+
+    @Test
+    void deletedKeysStayDeletedIfTheTopicIsNoLongerCompacted() {
+        stayAway();
+        partition.configure("cleanup.policy", "delete");
+
+        partition.start(3);
+
+        absence.check();
+    }
+
+    @Test
+    void theTransactionEndsIfTheLeaderDeletesAllThatTheReplicaHas() {
+        stayAway();
+        partition.blockLaterRepairs(3);
+        partition.start(3);
+        awaitCopyOf(1);
+        long endOffset = partition.log(3).logEndOffset();
+
+        partition.onLeader(log -> log.advanceLogStartOffset(endOffset));
+        cluster.run(3_000);
+        cluster.host(3).disk().heal();
+
+        partition.awaitSound();
+        assertThat(partition.log(3).lastStableOffset()).isEqualTo(partition.log(3).highWatermark());
+    }
+
+    @Test
+    void aRebuildGoesOnIfItsNextSegmentIsLost() {
+        stayAway();
+        throttle();
+        partition.start(3);
+        awaitCopyOf(9);
+        partition.blockRepairs(3);
+        cluster.run(1_000);
+        int next = (int) partition.rebuiltOffset(3) / 3;
+
+        partition.restart(3, () -> partition.lose(3, next));
+        cluster.host(3).disk().heal();
+
+        absence.check();
+        assertThat(partition.keys(3)).isEqualTo(partition.keys(1));
+    }
+
+    @Test
+    void aLoneLeaderCanGiveUpALostSegmentThatOnlyTheStaleReplicaHas() {
+        stayAway();
+        cluster.network().block(3, 1);
+        partition.start(3);
+        cluster.host(2).kill();
+        partition.await("the leader is alone", () -> partition.state().isr().size() == 1);
+        partition.lose(1, 2);
+        partition.awaitDamage(1);
+        cluster.network().mend();
+        awaitCopyOf(6);
+
+        partition.await("it is in sync", () -> {
+            partition.giveUp(new OffsetRange(0, Long.MAX_VALUE));
+            return partition.state().isr().contains(3);
+        });
+
+        assertThat(partition.keys(3)).doesNotContain("deleted").isEqualTo(partition.keys(1));
     }
 
     @Test
