@@ -164,7 +164,7 @@ public final class SegmentListFile {
             listing.cancel();
             listing = null;
         }
-        if (list == null && log.health.isRepairable()) {
+        if (list == null && log.health.isRepairable() && log.segments.count() > 0) {
             list = new SegmentList();
             list.noteComplete();
             list.apply(linesOfEnd(Entry.GROWING));
