@@ -36,6 +36,8 @@ class LogModelTest {
     private int values;
     /** True if replicated batches may leave gaps between offsets. */
     private boolean gaps;
+    /** True if the log has other replicas, and so keeps a list of its segments. */
+    private boolean isReplica;
 
     @Test
     @Seeded(600)
@@ -49,7 +51,8 @@ class LogModelTest {
         modelStart = 0;
         modelEnd = 0;
         epoch = 0;
-        gaps = random.nextBoolean();
+        gaps = seed % 2 == 0;
+        isReplica = seed % 4 == 1;
         bed = LogTestBed.simulated(seed)
                 .with("segment.bytes", 700 + random.nextInt(3000))
                 .with("index.interval.bytes", random.nextInt(600))
@@ -58,7 +61,7 @@ class LogModelTest {
                 .with("segment.jitter.ms", random.nextInt(100))
                 .with("retention.bytes", random.nextInt(3) == 0 ? 4_000 : -1)
                 .with("retention.ms", random.nextInt(3) == 0 ? 20_000 : -1);
-        bed.own(bed.recover(0, 0, true), 1 + random.nextInt(8));
+        reopen(0, true);
         for (int step = 0; step < STEPS; step++) {
             step();
             check();
@@ -173,10 +176,16 @@ class LogModelTest {
 
     private void reopen(long recoveryPoint, boolean clean) {
         bed.deletions = new PendingDeletions();
-        RecoveredLog found = bed.recover(modelStart, recoveryPoint, clean);
+        RecoveredLog found = isReplica
+                ? bed.recoverReplica(modelStart, recoveryPoint, clean)
+                : bed.recover(modelStart, recoveryPoint, clean);
         // A truncation may leave a gap after the last record. The reopened log can end before the gap.
         modelEnd = found.logEndOffset();
         bed.own(found, 1 + random.nextInt(8));
+        if (isReplica) {
+            assertThat(bed.log.health().damage()).isEmpty();
+            bed.log.health().watch(() -> {});
+        }
         if (!model.isEmpty()) {
             assertThat(modelEnd).isGreaterThan(model.lastKey());
         }

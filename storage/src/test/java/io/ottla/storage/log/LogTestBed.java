@@ -123,12 +123,16 @@ public final class LogTestBed {
 
     /** Recovers the log as one that has other replicas, and a list of segments. */
     RecoveredLog recoverReplica(long recoveryPoint, boolean clean) {
+        return recoverReplica(0, recoveryPoint, clean);
+    }
+
+    RecoveredLog recoverReplica(long logStartOffset, long recoveryPoint, boolean clean) {
         var request = new RecoveryRequest(
                 PARTITION,
                 folder,
                 config(),
                 ProducerSettings.DEFAULTS,
-                LogCheckpoint.NONE.withRecoveryPoint(recoveryPoint),
+                LogCheckpoint.NONE.withLogStartOffset(logStartOffset).withRecoveryPoint(recoveryPoint),
                 clean,
                 nowMs,
                 DroppedPages.NONE);
