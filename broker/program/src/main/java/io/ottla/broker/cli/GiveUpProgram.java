@@ -61,7 +61,7 @@ final class GiveUpProgram extends ClientCommand {
                 .addOption(CommandLineModel.option(
                                 OFFSETS,
                                 "FIRST-LAST",
-                                "Gives up those records in this range for good. The others in it stay.")
+                                "Gives up the records in this range that no running replica has. All other records stay.")
                         .type(OffsetRange.class)
                         .converters(GiveUpProgram::range)
                         .build());
@@ -136,6 +136,8 @@ final class GiveUpProgram extends ClientCommand {
             throws IOException, InterruptedException {
         Patience patience = new Patience(ClientClock.REAL, REPAIR_PATIENCE_MS);
         HoleReport report = ask(brokers, partition, chosen);
+        say("Waiting until the leader has written its segment without the offsets " + named(chosen)
+                + ". If that takes long, 'ottla status' tells what the repair waits for.");
         while (report.unreadable().stream().anyMatch(range -> chosen.stream().anyMatch(range::overlaps))) {
             if (patience.isOver()) {
                 throw new IOException("the leader still cannot read the offsets " + named(report.unreadable())
