@@ -60,11 +60,14 @@ class GivenUpRecordsTest {
         nodes.stop(3);
         write(100);
         nodes.stop(1);
-        nodes.log(1, DAMAGED).flipBit(StoredLog.RECORDS_AT);
+        int batchBytes = nodes.log(1, DAMAGED).batches().limit() / 200;
+        for (int later : List.of(0, 1, 150)) {
+            nodes.log(1, DAMAGED).flipBit(StoredLog.RECORDS_AT + later * batchBytes);
+        }
         nodes.start(1);
 
         followAdvice();
-        assertThat(read(DAMAGED)).hasSize(199).doesNotContain(1L);
+        assertThat(read(DAMAGED)).hasSize(197).doesNotContain(1L, 2L, 151L);
         nodes.stop(2);
         nodes.start(3);
         nodes.patience()
@@ -87,7 +90,7 @@ class GivenUpRecordsTest {
         nodes.patience().await("both replicas to be in sync", () -> inSync(INTACT) == 2);
 
         assertThat(read(INTACT)).hasSize(200);
-        assertThat(read(DAMAGED)).hasSizeBetween(199, 200);
+        assertThat(read(DAMAGED)).hasSizeBetween(197, 199);
     }
 
     /** Runs the command that {@code ottla status} prints, and then the one that this command advises. */
@@ -107,12 +110,18 @@ class GivenUpRecordsTest {
         ToolResult named = nodes.terminal().run(line.get());
         assertThat(named.text())
                 .as("%s: %s", line, named)
-                .contains("at the offsets 1 to 1.", "The brokers [3] are down", "with --offsets 1-1");
+                .contains("at the offsets 1 to 2.", "The brokers [3] are down", "with --offsets 1-2");
 
-        ToolResult beside = nodes.terminal().run(line.get() + " --offsets 2-50");
-        assertThat(beside.exitCode()).isOne();
-        assertThat(beside.errors()).contains("gave up nothing");
-        ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-1");
+        for (String besideOrAPart : List.of("3-50", "2-50")) {
+            ToolResult refused = nodes.terminal().run(line.get() + " --offsets " + besideOrAPart);
+            assertThat(refused.exitCode()).isOne();
+            assertThat(refused.errors()).contains("gave up nothing");
+        }
+        // No reader gets as far as the last damage, so only the repair finds it.
+        ToolResult tooFew = nodes.terminal().run(line.get() + " --offsets 1-2");
+        assertThat(tooFew.exitCode()).as(tooFew.toString()).isOne();
+        assertThat(tooFew.errors()).contains("has found more damage", "with --offsets 1-151");
+        ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-151");
         assertThat(done.exitCode()).as(done.toString()).isZero();
     }
 

@@ -90,13 +90,18 @@ final class GiveUpProgram extends ClientCommand {
             describe(partition, report);
             List<OffsetRange> chosen = report.holesIn(offsets.stream().toList());
             if (offsets.isEmpty()) {
-                advise(report);
+                adviceFor(report).ifPresent(this::say);
             } else if (chosen.isEmpty()) {
                 return fail(
                         ExitCode.FAILED,
                         "gave up nothing: none of the offsets " + offsets.get() + " is lost on all running replicas");
+            } else if (!report.holes().containsAll(chosen)) {
+                return fail(
+                        ExitCode.FAILED,
+                        "gave up nothing: readers cannot go on after only a part of " + named(report.holes())
+                                + ". Name each of these ranges whole, or not at all");
             } else {
-                giveUp(client, partition, chosen);
+                giveUp(client, partition, chosen, report.holes());
             }
             output.json(() -> new JsonObject()
                     .put("unreadable", report.unreadable(), GiveUpField::toJson)
@@ -123,22 +128,30 @@ final class GiveUpProgram extends ClientCommand {
         }
     }
 
-    private void advise(HoleReport report) {
-        if (!report.holes().isEmpty()) {
-            say("To lose these records, repeat this command with " + OFFSETS + " "
-                    + report.holes().getFirst().fromOffset() + "-"
-                    + (report.holes().getLast().toOffset() - 1));
-        }
+    private static Optional<String> adviceFor(HoleReport report) {
+        return report.holes().stream()
+                .findFirst()
+                .map(first -> "To lose these records, repeat this command with " + OFFSETS + " " + first.fromOffset()
+                        + "-" + (report.holes().getLast().toOffset() - 1));
     }
 
-    /** Repeats the request until the leader's log is written without the records, since a new leader has not heard it. */
-    private void giveUp(BrokerCalls brokers, TopicPartition partition, List<OffsetRange> chosen)
+    /**
+     * Repeats the request until the leader's log is written without the records, since a new leader has not heard it.
+     *
+     * @param known the holes that the operator has seen
+     */
+    private void giveUp(
+            BrokerCalls brokers, TopicPartition partition, List<OffsetRange> chosen, List<OffsetRange> known)
             throws IOException, InterruptedException {
         Patience patience = new Patience(ClientClock.REAL, REPAIR_PATIENCE_MS);
         HoleReport report = ask(brokers, partition, chosen);
         say("Waiting until the leader has written its segment without the offsets " + named(chosen)
                 + ". If that takes long, 'ottla status' tells what the repair waits for.");
         while (report.unreadable().stream().anyMatch(range -> chosen.stream().anyMatch(range::overlaps))) {
+            if (!report.holesIn(known).equals(report.holes())) {
+                throw new IOException("the repair has found more damage, and no running replica has the offsets "
+                        + named(report.holes()) + ". " + adviceFor(report).orElseThrow());
+            }
             if (patience.isOver()) {
                 throw new IOException("the leader still cannot read the offsets " + named(report.unreadable())
                         + ", and forgets this request if it restarts. 'ottla status' tells what its repair waits for");

@@ -80,7 +80,7 @@ final class KeptFile {
 
     /** One line about the file. */
     String describe() {
-        return path + ": " + facts.map(KeptFile::describeCut).orElse("cut off by a start, after damage");
+        return path + ": " + facts.map(KeptFile::describeCut).orElse("set aside by a start, after damage or a restore");
     }
 
     /** The facts of {@link #describe}, for programs. */

@@ -9,6 +9,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.GapSource;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -162,8 +163,7 @@ final class RepairAttempt {
                 run(() -> repair.leaveOut(hole.toOffset()));
             }
             case Delivery.Later later -> proceedAfter(WAIT_MS, Next.FILL);
-            case Delivery.None none ->
-                end(new RepairOutcome.NoSource(repair.wanted().fromOffset()));
+            case Delivery.None none -> lackSource(repair.wanted());
             case Delivery.Misfit misfit -> {
                 LOG.info(
                         "The repair of {} needs more than the damaged records: no other replica has any that fit at offset {}",
@@ -176,6 +176,14 @@ final class RepairAttempt {
                 change(log.rebuilds()::startOver);
             }
         }
+    }
+
+    /** The copy may have met damage that no reader has. An operator can give it up only once the log knows of it. */
+    private void lackSource(OffsetRange wanted) {
+        if (!repair.takesAll()) {
+            log.health().noteDamage(wanted.fromOffset(), wanted.toOffset());
+        }
+        end(new RepairOutcome.NoSource(wanted.fromOffset()));
     }
 
     private void fill(RangeReads.Sent sent, SourceTerms terms) {

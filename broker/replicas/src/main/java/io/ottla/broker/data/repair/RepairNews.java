@@ -113,7 +113,7 @@ final class RepairNews {
         }
         latest.addLast(new ReplicaStatus(partition.name(), ReplicaStatus.State.REPAIRED, turn.nowMs(), List.of()));
         if (notes.admits(turn)) {
-            LOG.info("Repaired {}: it has all records again", partition);
+            LOG.info("Repaired {}: its log has no damage left", partition);
         }
     }
 
