@@ -12,7 +12,7 @@ import java.util.List;
  * </pre>
  *
  * @param cleanedOffset the lowest {@link CompactionMarks#cleanedOffset} of the logs that the done part was taken from
- * @param unfitEndOffset below it, the log's own records may lack live keys; normally 0
+ * @param unfitEndOffset below it, the log's own records may lack live keys, or have deleted ones; normally 0
  */
 public record Rebuild(long nextOffset, long fetchedEndOffset, long cleanedOffset, long unfitEndOffset) {
     /** A rebuild that has done nothing yet. */

@@ -78,9 +78,16 @@ public final class LogRebuilds {
                 .orElse(new Rebuild(log.logStartOffset(), endOffset)));
     }
 
-    /** Begins at the log's start again, since the source has removed tombstones whose values the done part has. */
+    /**
+     * Begins at the log's start again, since the source has removed tombstones whose values the done part has. An unfit log
+     * stays unfit, since those values are still in it.
+     */
     public void startOver() {
-        log.health.rebuild().ifPresent(known -> change(known.at(log.logStartOffset(), 0)));
+        long unfitEndOffset = unfitRange().map(OffsetRange::toOffset).orElse(0L);
+        log.health
+                .rebuild()
+                .ifPresent(known ->
+                        change(new Rebuild(log.logStartOffset(), known.fetchedEndOffset(), 0, unfitEndOffset)));
     }
 
     /** Keeps the log's own records in the remaining segments. */

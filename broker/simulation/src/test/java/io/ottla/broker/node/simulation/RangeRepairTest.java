@@ -159,6 +159,27 @@ class RangeRepairTest {
         assertThat(partition.log(3).truncations()).isZero();
     }
 
+    /** The sources of a topic that is no longer compacted tell no offsets, so each failed attempt starts the rebuild over. */
+    @Test
+    void aKeyStaysDeletedIfAReplicaLeadsWhoseRebuildHasStartedOver() {
+        compactOnlyOnNode3(200);
+        deleteKey();
+        compactUntilGone(7, List.of(3));
+        partition.restart(3, () -> partition.lose(3, 0));
+        partition.blockLaterRepairs(3);
+        partition.await("the value is back", () -> partition.keys(3).contains("deleted"));
+        partition.configure("cleanup.policy", "delete");
+        partition.blockRepairs(3);
+        partition.await("the rebuild starts over", () -> partition.rebuiltOffset(3) == 0);
+
+        cluster.operator().prefer(partition.id(), 3);
+        cluster.run(2_000);
+        cluster.host(3).disk().heal();
+
+        partition.awaitSound();
+        assertThat(partition.keys(3)).doesNotContain("deleted");
+    }
+
     @Test
     void twoHalfRebuiltReplicasGoOnOnceTheRestIsGivenUp() {
         List<Integer> both = List.of(2, 3);
