@@ -359,7 +359,8 @@ public final class PartitionLog {
 
     /** True if a transaction of {@code slice} may have ended in a segment that is lost or not rebuilt yet. It would then pass for committed. */
     public boolean mayLackMarker(long startOffset, LogSlice slice) {
-        return log.health.mayLackRecords() && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
+        return log.health.mayLackRecords()
+                && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
     }
 
     // Removing records.

@@ -1,7 +1,7 @@
 package io.ottla.storage.log.read;
 
-import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -106,7 +106,8 @@ public final class LogReader {
     }
 
     public boolean mayLackMarker(long startOffset, LogSlice slice) throws IOException {
-        boolean isDoubtful = startOffset < log.health.rebuild().map(Rebuild::nextOffset).orElse(0L)
+        boolean isDoubtful = startOffset
+                        < log.health.rebuild().map(Rebuild::nextOffset).orElse(0L)
                 || log.health.damage().stream().anyMatch(range -> range.toOffset() > startOffset && endsSegment(range));
         if (slice.isEmpty() || !isDoubtful) {
             return false;

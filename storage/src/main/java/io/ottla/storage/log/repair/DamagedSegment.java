@@ -1,6 +1,5 @@
 package io.ottla.storage.log.repair;
 
-import java.util.stream.IntStream;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Reads the sound batches of the segment that a repair replaces, from first to last. Owned by a {@link SegmentRepair}. */
 final class DamagedSegment {

@@ -1,8 +1,8 @@
 package io.ottla.storage.log.tier;
 
-import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogPast;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;

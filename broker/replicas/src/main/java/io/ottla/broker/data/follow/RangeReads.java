@@ -154,7 +154,10 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         return batches.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Extent(
-                        batches.getFirst().baseOffset(), batches.getLast().nextOffset(), appliedOffset, marks.isUnfit()));
+                        batches.getFirst().baseOffset(),
+                        batches.getLast().nextOffset(),
+                        appliedOffset,
+                        marks.isUnfit()));
     }
 
     private static Answer answerIn(PartitionData data, long offset) {

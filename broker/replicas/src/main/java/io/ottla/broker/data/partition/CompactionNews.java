@@ -1,8 +1,8 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.repair.LogRebuilds;
 import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.compact.LogCompactor;
+import io.ottla.storage.log.repair.LogRebuilds;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.FetchResponse;
@@ -28,7 +28,8 @@ public record CompactionNews(CompactionMarks marks, long lackedOffset) {
         }
         CompactionMarks marks = compactor.marks().get();
         LogRebuilds rebuilds = partition.log().rebuilds();
-        boolean isUnfit = partition.leadership().inSync() ? rebuilds.unfitRange().isPresent() : rebuilds.fetches();
+        boolean isUnfit =
+                partition.leadership().inSync() ? rebuilds.unfitRange().isPresent() : rebuilds.fetches();
         if (isUnfit && !partition.leadership().leads()) {
             marks = new CompactionMarks(CompactionMarks.UNFIT, marks.cleanedOffset());
         }

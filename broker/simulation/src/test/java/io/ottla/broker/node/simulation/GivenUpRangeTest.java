@@ -2,11 +2,9 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.segment.AbortedTransaction;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator gives up records that no running replica has. */
 @Tag("full")
@@ -92,7 +92,10 @@ class GivenUpRangeTest {
     void aTransactionKeepsItsOutcomeIfItsMarkerIsGivenUp(boolean commits, int damagedByte) {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
             for (int epoch : List.of(0, 1)) {
-                partition.append(partition.batch("key").producer(PRODUCER_ID, (short) epoch, 0).transactional());
+                partition.append(partition
+                        .batch("key")
+                        .producer(PRODUCER_ID, (short) epoch, 0)
+                        .transactional());
                 partition.append(partition.marker(PRODUCER_ID, epoch + 1, commits == (epoch == 0)));
             }
             partition.fill(4);
@@ -107,7 +110,8 @@ class GivenUpRangeTest {
 
             partition.await("both logs are sound", () -> {
                 partition.giveUp(new OffsetRange(0, 4));
-                return Stream.of(1, 2).allMatch(node -> partition.log(node).repairs().due().isEmpty());
+                return Stream.of(1, 2)
+                        .allMatch(node -> partition.log(node).repairs().due().isEmpty());
             });
 
             for (int node : List.of(1, 2)) {

@@ -3,17 +3,14 @@ package io.ottla.broker.node.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.log.OffsetRange;
-import io.ottla.wire.batch.RecordBatch;
 import io.ottla.broker.api.Records;
-import io.ottla.storage.disk.DiskFullException;
-import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.job.JobKind;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -221,7 +218,8 @@ class RangeRepairTest {
     void anAbortedRecordThatARebuildBringsBackStaysHidden() {
         compactOnlyOnNode3(200);
         partition.fill(1);
-        partition.append(partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.append(
+                partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
         partition.fill(5);
         partition.append(partition.abort(PRODUCER_ID));
         compactUntilGone(7, List.of(3));
@@ -234,7 +232,8 @@ class RangeRepairTest {
 
     @Test
     void anAbortedRecordThatAStartCouldNotReadStaysHidden() {
-        partition.append(partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.append(
+                partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
         partition.fill(1);
         cluster.host(3).kill();
         partition.flip(3, 0);

@@ -2,16 +2,16 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.data.repair.HoleReport;
-import io.ottla.storage.log.OffsetRange;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.ReplicaMoves;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;

@@ -2,9 +2,9 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.log.OffsetRange;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -94,7 +94,8 @@ class StaleReplicaTest {
         cluster.host(3).disk().heal();
 
         partition.awaitSound();
-        assertThat(partition.log(3).lastStableOffset()).isEqualTo(partition.log(3).highWatermark());
+        assertThat(partition.log(3).lastStableOffset())
+                .isEqualTo(partition.log(3).highWatermark());
     }
 
     @Test
