@@ -51,10 +51,10 @@ class MarkRecoveryTest {
 
     /** A restore over the folder leaves the rebuild's file, and brings back the segments that it had replaced. */
     @ParameterizedTest
-    @CsvSource({"true, 4", "false, 0"})
-    void onlyAKeptRebuildGoesOnWhereItWas(boolean areKept, long nextOffset) throws IOException {
+    @CsvSource({"true, 4, 0", "false, 0, 9"})
+    void onlyAKeptRebuildGoesOnWhereItWas(boolean areKept, long nextOffset, long unfitEndOffset) throws IOException {
         bed.disk.open(bed.folder.resolve("rebuild-4-9-0-0"), Disk.Mode.CREATE).close();
-        Rebuild expected = new Rebuild(nextOffset, 9);
+        Rebuild expected = new Rebuild(nextOffset, 9, 0, unfitEndOffset);
 
         assertThat(marksAfterKill(areKept, OptionalLong.empty()).rebuild()).contains(expected);
         assertThat(marksAfterKill(true, OptionalLong.empty()).rebuild()).contains(expected);

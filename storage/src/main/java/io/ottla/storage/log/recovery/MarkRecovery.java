@@ -27,8 +27,11 @@ final class MarkRecovery {
             if (mayHaveGaps && found.has(Mark.REBUILD)) {
                 // A restore over the folder may have brought back the stale segments that the rebuild had replaced.
                 Rebuild begun = found.rebuild().orElseThrow();
+                // The values that it has brought back stay too, so the log is unfit until their tombstones follow.
+                boolean hasBegun = begun.nextOffset() > folder.request().logStartOffset();
+                long unfitEndOffset = hasBegun ? begun.fetchedEndOffset() : begun.unfitEndOffset();
                 found = found.store(
-                        Mark.REBUILD, List.of(0L, begun.fetchedEndOffset(), 0L, begun.unfitEndOffset()), disk, path);
+                        Mark.REBUILD, List.of(0L, begun.fetchedEndOffset(), 0L, unfitEndOffset), disk, path);
             }
             return raise(found.store(Mark.CLEANED, List.of(), disk, path), mayHaveGaps ? logEndOffset : 0, disk, path);
         }
