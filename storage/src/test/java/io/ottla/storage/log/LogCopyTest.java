@@ -6,6 +6,7 @@ import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.partition.LogCopy;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.producer.AppendOrigin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -47,6 +48,18 @@ class LogCopyTest {
         source.append("c");
         copyAll();
         assertThat(target.readAll(0)).isEqualTo(source.readAll(0)).containsOnlyKeys(0L, 1L, 10L);
+    }
+
+    /** A follower with a record of the first epoch at offset 1 must still be told to truncate that record. */
+    @Test
+    void keepsTheStartOfAnEpochWithinAGap() throws IOException {
+        source.log.stage(source.replicated(0, 0, "a"), AppendOrigin.REPLICATION, 0, source.nowMs);
+        source.log.epochs().assign(1, 1);
+        source.log.stage(source.replicated(3, 1, "b"), AppendOrigin.REPLICATION, 1, source.nowMs);
+        source.log.write();
+        copyAll();
+        copy.addMarksOf(source.log);
+        assertThat(target.log.endOffsetForEpoch(0).endOffset()).isEqualTo(1);
     }
 
     @Test

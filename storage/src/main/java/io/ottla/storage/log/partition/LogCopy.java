@@ -316,8 +316,13 @@ public final class LogCopy {
         CutRecords.copyAll(environment.disk(), folder, copy.folder());
     }
 
-    /** Passes on what the log knows of its gaps. */
+    /**
+     * Passes on what the log knows of its gaps, once all records are copied. That includes the leader epochs: the batches
+     * do not tell where an epoch began whose first records are compacted away.
+     */
     public void addMarksOf(PartitionLog log) {
+        copy.epochs().clear();
+        log.epochs().entries().forEach(entry -> copy.epochs().assign(entry.epoch(), entry.startOffset()));
         log.cuts().gaps().source().ifPresent(copy.cuts().gaps()::note);
         log.compactor().marks().copyTo(copy.compactor().marks());
     }
