@@ -144,9 +144,12 @@ final class TroubledReplica {
                 partition.leadership().replicated() || log.health().rebuild().isPresent()
                         ? log.repairs().due()
                         : Optional.empty();
-        boolean isCommitted = due.flatMap(any -> log.repairs().firstWanted())
-                .filter(range -> range.toOffset() > log.highWatermark())
-                .isEmpty();
+        // A stale follower does not fetch, so its high watermark stands still. Its leader delivers only committed
+        // records.
+        boolean isCommitted = machine.isStaleIn(partition.leadership().epoch())
+                || due.flatMap(any -> log.repairs().firstWanted())
+                        .filter(range -> range.toOffset() > log.highWatermark())
+                        .isEmpty();
         boolean isSlow = table.writes().paces().isTooSlow(partition);
         // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
         int leastInSync = isSlow && !table.writes().paces().isOutpaced(partition) ? 2 : 1;
