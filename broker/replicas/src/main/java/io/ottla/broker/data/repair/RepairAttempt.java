@@ -180,7 +180,8 @@ final class RepairAttempt {
 
     /** The copy may have met damage that no reader has. An operator can give it up only once the log knows of it. */
     private void lackSource(OffsetRange wanted) {
-        if (!repair.takesAll()) {
+        // A read error must stay one, since it may pass.
+        if (!repair.takesAll() && !log.health().hasOnlyReadErrors()) {
             log.health().noteDamage(wanted.fromOffset(), wanted.toOffset());
         }
         end(new RepairOutcome.NoSource(wanted.fromOffset()));
