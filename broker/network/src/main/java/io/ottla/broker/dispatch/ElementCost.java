@@ -22,7 +22,7 @@ public final class ElementCost {
             Map.entry(ApiKey.LIST_OFFSETS, Map.of("topics", 450)),
             Map.entry(ApiKey.OFFSET_COMMIT, Map.of("topics", 500, "partitions", 800)),
             Map.entry(ApiKey.OFFSET_FETCH, Map.of("groups", 1_600, "topics", 500, "partitionIndexes", 150)),
-            Map.entry(ApiKey.CREATE_TOPICS, Map.of("topics", 14_500)),
+            Map.entry(ApiKey.CREATE_TOPICS, Map.of("topics", 17_000)),
             Map.entry(ApiKey.ALTER_CONFIGS, Map.of("resources", 9_000)),
             Map.entry(ApiKey.INCREMENTAL_ALTER_CONFIGS, Map.of("resources", 9_000)),
             Map.entry(ApiKey.SHARE_FETCH, Map.of("acknowledgeTypes", 100)),
