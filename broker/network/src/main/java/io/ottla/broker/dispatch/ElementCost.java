@@ -17,7 +17,7 @@ public final class ElementCost {
 
     /** Lists whose elements take more, or far less. */
     private static final Map<ApiKey, Map<String, Integer>> OTHERS = new EnumMap<>(Map.ofEntries(
-            Map.entry(ApiKey.PRODUCE, Map.of("topicData", 450)),
+            Map.entry(ApiKey.PRODUCE, Map.of("topicData", 550)),
             Map.entry(ApiKey.FETCH, Map.of("topics", 250, "forgottenTopicsData", 250)),
             Map.entry(ApiKey.LIST_OFFSETS, Map.of("topics", 450)),
             Map.entry(ApiKey.OFFSET_COMMIT, Map.of("topics", 500, "partitions", 800)),
