@@ -56,6 +56,11 @@ public final class DirectMemory {
         return ByteBuffer.allocateDirect(size);
     }
 
+    /** Frees the buffers that are no longer used, unless that collection would stop the node for long. */
+    public static void collectIfQuick() {
+        Collector.OF_JVM.filter(Collector::isQuick).ifPresent(Collector::collect);
+    }
+
     /** Collects garbage when direct memory exceeds {@code maxBytes}, or has grown much. */
     private record Collector(BufferPoolMXBean pool, long maxBytes, boolean isExplicitGcOff) {
         static final Optional<Collector> OF_JVM = ofJvm();
@@ -87,18 +92,25 @@ public final class DirectMemory {
             long sinceBytes = BYTES_SINCE_COLLECTION.get();
             long usedBytes = pool.getMemoryUsed();
             long grownBytes = Math.min(sinceBytes, usedBytes - LEAST_USED_BYTES.accumulateAndGet(usedBytes, Math::min));
-            long heapBytes =
-                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+            long heapBytes = usedHeapBytes();
             // Buffers in use may fill the memory. The least distance keeps them from causing a collection each time.
             boolean isFull = sinceBytes > maxBytes / 4 && usedBytes + size > maxBytes;
             boolean hasPiledUp = heapBytes < SMALL_HEAP_BYTES && grownBytes > GROWTH_BYTES + heapBytes;
             if ((isFull || hasPiledUp) && BYTES_SINCE_COLLECTION.compareAndSet(sinceBytes, size)) {
                 collect();
-                LEAST_USED_BYTES.set(Long.MAX_VALUE);
             }
         }
 
-        private void collect() {
+        private static long usedHeapBytes() {
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+
+        boolean isQuick() {
+            return usedHeapBytes() < SMALL_HEAP_BYTES;
+        }
+
+        void collect() {
+            LEAST_USED_BYTES.set(Long.MAX_VALUE);
             if (!isExplicitGcOff) {
                 System.gc();
                 return;

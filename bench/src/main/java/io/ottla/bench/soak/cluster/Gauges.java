@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Measures a running node. */
-final class Gauges {
+public final class Gauges {
     private static final Duration AT_MOST = Duration.ofMinutes(1);
     private static final int KIB = 1024;
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
@@ -26,7 +26,19 @@ final class Gauges {
     /** Native memory tracking counts direct buffers as "Other". */
     private static final Pattern DIRECT_KIB = Pattern.compile("Other \\(reserved=\\d+KB, committed=(\\d+)KB");
 
+    private static final Pattern DIRECT_PEAK_KIB = Pattern.compile("tag=Other[^\\n]*\\(peak=(\\d+)KB");
+
+    /** A node's memory in direct buffers, those that await a collection included. */
+    public record DirectKib(long now, long peak) {}
+
     private Gauges() {}
+
+    /** Starts no collection. The node needs {@code -XX:NativeMemoryTracking=summary}. */
+    public static DirectKib directKib(Target node) throws IOException {
+        String memory = ask(node, "VM.native_memory summary");
+        long now = find(DIRECT_KIB, memory);
+        return new DirectKib(now, DIRECT_PEAK_KIB.matcher(memory).find() ? find(DIRECT_PEAK_KIB, memory) : now);
+    }
 
     /** @param report gets the objects by class and the native memory, which tell the cause of a growth */
     static Map<Gauge, Long> of(Target node, Path report) throws IOException {

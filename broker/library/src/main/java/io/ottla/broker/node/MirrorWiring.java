@@ -65,7 +65,12 @@ final class MirrorWiring implements BrokerPart {
                 service.views()::current, node.clockMs(), node.machine()::steadyMs, node.random(), usersAt(sources));
         mirrors = new Mirrors(
                 sources.stream().map(this::sourceOf).toList(),
-                new Mirrors.Environment(service.partitions(), keeping, this::ownCluster, node.threads()::startWaiter));
+                new Mirrors.Environment(
+                        service.partitions(),
+                        keeping,
+                        this::ownCluster,
+                        node.threads()::startWaiter,
+                        network.fetchMemory().fresh()));
     }
 
     static Predicate<String> chosenNames(Settings settings, Supplier<ClusterImage> images) {
@@ -91,6 +96,7 @@ final class MirrorWiring implements BrokerPart {
         login.ifPresent(own -> node.parts().add("The login at " + source.name(), own::stop));
         PeerSettings peers = PeerSettings.defaults(SourceCluster.CLIENT_ID)
                 .toOtherCluster()
+                .reusing(network.fetchMemory().buffers())
                 .over(source.security().tls().map(tls -> open(source.name(), tls)))
                 .withLogin(login);
         return new SourceCluster(

@@ -9,11 +9,13 @@ import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.address.ConnectionQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
+import io.ottla.broker.net.InFlightLimits;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.security.sasl.SaslLogins;
@@ -50,6 +52,9 @@ final class NetworkWiring implements BrokerPart {
     private volatile Controller controller;
 
     private Authorizer authorizer;
+
+    /** Null until it is asked for. */
+    private FetchMemory fetchMemory;
 
     /** Starts the shards and opens the listeners, without accepting connections yet. */
     NetworkWiring(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
@@ -176,6 +181,15 @@ final class NetworkWiring implements BrokerPart {
     /** Connections that may carry many records. They cannot move to another loop, so they are spread from the start. */
     PeerCalls busyConnections(PeerSettings peers) {
         return server.loop(busySets.getAndIncrement() % BUSY_LOOPS).connections(peers, node.random());
+    }
+
+    /** The memory for the records that followers and mirrors fetch. Called by the thread that starts the node. */
+    FetchMemory fetchMemory() {
+        if (fetchMemory == null) {
+            fetchMemory = new FetchMemory(InFlightLimits.budgetBytes() / 4, server.loop());
+            fetchMemory.register(node.metrics());
+        }
+        return fetchMemory;
     }
 
     PeerSettings toBrokers() {

@@ -14,6 +14,7 @@ import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.health.BrokerHealth;
 import io.ottla.broker.peer.CallsUntilFenced;
+import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.BrokerRegistration;
@@ -112,7 +113,10 @@ final class ReplicationWiring implements BrokerPart {
     /** Starts to copy the partitions that other brokers lead. */
     private void copyFrom(OtherBrokers brokers) {
         ConfigValues values = node.settings().configs().values();
-        PeerSettings peers = network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values));
+        FetchMemory memory = network.fetchMemory();
+        PeerSettings peers = network.toBrokers()
+                .withResponseBytes(FollowSettings.answerBytesMax(values))
+                .reusing(memory.buffers());
         FollowSettings settings = FollowSettings.of(node.id(), values);
         LaneLimits limits = LaneLimits.of(
                 values.intValue("num.replica.fetchers"),
@@ -122,8 +126,8 @@ final class ReplicationWiring implements BrokerPart {
         Lanes lanes = new Lanes(
                 limits,
                 idle,
-                network.server()::loop,
-                network.server()::catchUpLoop,
+                new Lanes.Resources(network.server()::loop, memory.fresh()),
+                new Lanes.Resources(network.server()::catchUpLoop, memory.catchUp()),
                 loop -> new LeaderCalls(
                         answers.noting(loop.connections(peers, node.random())),
                         brokers::addressOf,

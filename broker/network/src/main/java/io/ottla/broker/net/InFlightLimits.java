@@ -29,7 +29,8 @@ public record InFlightLimits(
         this(connectionRequests, connectionBytes, totalBytes, budgetBytes() / 4, STALLED_MS);
     }
 
-    private static long budgetBytes() {
+    /** The direct memory that a node plans with. */
+    public static long budgetBytes() {
         return DirectMemory.budgetBytes(PlatformDependent.maxDirectMemory());
     }
 

@@ -42,11 +42,6 @@ public final class CallsUntilFenced implements PeerCalls {
     }
 
     @Override
-    public void freeAnswers(PeerAddress node) {
-        peers.freeAnswers(node);
-    }
-
-    @Override
     public void lookAgain(PeerAddress node) {
         peers.lookAgain(node);
     }

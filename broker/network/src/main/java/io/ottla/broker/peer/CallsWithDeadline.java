@@ -69,11 +69,6 @@ final class CallsWithDeadline implements PeerCalls {
     }
 
     @Override
-    public void freeAnswers(PeerAddress node) {
-        peers.freeAnswers(node);
-    }
-
-    @Override
     public void lookAgain(PeerAddress node) {
         peers.lookAgain(node);
     }

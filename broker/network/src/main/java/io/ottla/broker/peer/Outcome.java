@@ -8,7 +8,18 @@ package io.ottla.broker.peer;
 public sealed interface Outcome<R> {
 
     /** @param version the version of the API in which the request and the response were sent */
-    record Answered<R>(R response, int version) implements Outcome<R> {}
+    record Answered<R>(R response, int version, Runnable freeing) implements Outcome<R> {
+        static final Runnable NOTHING_TO_FREE = () -> {};
+
+        public Answered(R response, int version) {
+            this(response, version, NOTHING_TO_FREE);
+        }
+
+        /** Lets other responses reuse the memory of this one. Called at most once, when nothing reads the response. */
+        public void free() {
+            freeing.run();
+        }
+    }
 
     /** The request was not sent, so the node has not processed it. */
     record Refused<R>(Refusal refusal) implements Outcome<R> {}

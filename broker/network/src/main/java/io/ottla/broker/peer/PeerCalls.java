@@ -13,12 +13,6 @@ public interface PeerCalls extends AutoCloseable {
     <R> void call(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then);
 
     /**
-     * Lets a node's next answers reuse the memory of its last answer. Nothing may read that answer after
-     * this call. The call is optional. Called from any thread.
-     */
-    void freeAnswers(PeerAddress node);
-
-    /**
      * Reports an answer that may have come from another node, such as "not the leader". If the host name has another
      * address by now, the connection is replaced, and no call fails for it. Called from any thread.
      *

@@ -60,7 +60,7 @@ final class PeerConnection {
     private final RandomGenerator random;
     private final ReconnectPause pause;
     private final CallQueue calls;
-    private final ResponseFrames responses = new ResponseFrames();
+    private final ResponseFrames responses;
     private State state = new State.Idle();
     private int lastCorrelation;
 
@@ -92,6 +92,7 @@ final class PeerConnection {
         this.random = random;
         this.pause = new ReconnectPause(settings.times(), random);
         this.calls = new CallQueue(settings.limits());
+        this.responses = new ResponseFrames(settings.buffers());
     }
 
     /** @param bytes the size of the request */
@@ -163,9 +164,9 @@ final class PeerConnection {
         return state instanceof State.Open || state instanceof State.Greeted || state instanceof State.LoggingIn;
     }
 
-    /** Lets new answers overwrite the last answer. Nothing may read it from now on. */
-    void freeAnswers() {
-        responses.free();
+    /** See {@link ResponseFrames#awaitedBytes}. */
+    ByteBuffer awaitedBytes() {
+        return responses.awaitedBytes();
     }
 
     /** Replaces the connection as soon as the calls that were sent are answered. */
@@ -400,7 +401,7 @@ final class PeerConnection {
         if (header.correlationId() != call.correlation()) {
             throw new MalformedMessage("not the answer to " + call.call().api().apiName());
         }
-        PendingCall.Finished<?> answered = call.answered(in, version);
+        PendingCall.Finished<?> answered = call.answered(in, version, responses.freeing(frame));
         calls.nextSent();
         pause.reset();
         if (calls.close(call)) {

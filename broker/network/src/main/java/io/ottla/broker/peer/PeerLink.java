@@ -52,10 +52,6 @@ final class PeerLink implements PeerSocket.Events {
         step(nowMs -> connection.call(call, bytes, then, nowMs));
     }
 
-    void freeAnswers() {
-        connection.freeAnswers();
-    }
-
     void lookAgain() {
         long nowNs = System.nanoTime();
         if (socket != null && nowNs - nextLookNs >= 0) {
@@ -84,6 +80,11 @@ final class PeerLink implements PeerSocket.Events {
             settings.probe().get().received(bytes.remaining());
         }
         step(nowMs -> connection.received(bytes, nowMs));
+    }
+
+    @Override
+    public ByteBuffer awaitedBytes() {
+        return connection.awaitedBytes();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param login this node's login at other nodes; empty if they need none
  * @param probe counts the traffic; empty if nobody reads the counts
  * @param isOtherCluster true if the nodes may be any software that speaks Kafka's protocol
+ * @param buffers the memory for large responses; empty if each response gets new memory
  */
 public record PeerSettings(
         String clientId,
@@ -20,12 +21,13 @@ public record PeerSettings(
         Optional<TlsEndpoint> tls,
         Optional<ClientLogin> login,
         Optional<PeerProbe> probe,
-        boolean isOtherCluster) {
+        boolean isOtherCluster,
+        Optional<ResponseBuffers> buffers) {
 
     /** Settings without a probe. */
     public PeerSettings(
             String clientId, Limits limits, Times times, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
-        this(clientId, limits, times, tls, login, Optional.empty(), false);
+        this(clientId, limits, times, tls, login, Optional.empty(), false, Optional.empty());
     }
 
     /** Settings for nodes with neither TLS nor logins. */
@@ -71,31 +73,37 @@ public record PeerSettings(
                 tls,
                 login,
                 probe,
-                isOtherCluster);
+                isOtherCluster,
+                buffers);
     }
 
     /** The same settings for connections with this encryption. */
     public PeerSettings over(Optional<TlsEndpoint> encryption) {
-        return new PeerSettings(clientId, limits, times, encryption, login, probe, isOtherCluster);
+        return new PeerSettings(clientId, limits, times, encryption, login, probe, isOtherCluster, buffers);
     }
 
     /** The same settings with another client id. */
     public PeerSettings named(String id) {
-        return new PeerSettings(id, limits, times, tls, login, probe, isOtherCluster);
+        return new PeerSettings(id, limits, times, tls, login, probe, isOtherCluster, buffers);
     }
 
     /** The same settings with a login. */
     public PeerSettings withLogin(Optional<ClientLogin> used) {
-        return new PeerSettings(clientId, limits, times, tls, used, probe, isOtherCluster);
+        return new PeerSettings(clientId, limits, times, tls, used, probe, isOtherCluster, buffers);
     }
 
     /** The same settings with a probe. */
     public PeerSettings countedBy(Optional<PeerProbe> counter) {
-        return new PeerSettings(clientId, limits, times, tls, login, counter, isOtherCluster);
+        return new PeerSettings(clientId, limits, times, tls, login, counter, isOtherCluster, buffers);
     }
 
     /** The same settings for the brokers of another cluster. */
     public PeerSettings toOtherCluster() {
-        return new PeerSettings(clientId, limits, times, tls, login, probe, true);
+        return new PeerSettings(clientId, limits, times, tls, login, probe, true, buffers);
+    }
+
+    /** The same settings for connections whose large responses are freed. */
+    public PeerSettings reusing(ResponseBuffers kept) {
+        return new PeerSettings(clientId, limits, times, tls, login, probe, isOtherCluster, Optional.of(kept));
     }
 }

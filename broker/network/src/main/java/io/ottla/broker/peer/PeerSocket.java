@@ -34,10 +34,6 @@ import java.util.concurrent.RejectedExecutionException;
  * long.
  */
 final class PeerSocket extends ChannelInboundHandlerAdapter {
-    /** Lets a follower read its leader's records with few system calls. Netty's own limit is 64 KiB. */
-    private static final RecvByteBufAllocator READ_SIZES =
-            new AdaptiveRecvByteBufAllocator(64, 2 << 10, 512 << 10).maxMessagesPerRead(16);
-
     /** TLS needs each read twice in memory. Larger ones would make the pool allocate and free a chunk again and again. */
     private static final RecvByteBufAllocator ENCRYPTED_READ_SIZES =
             new AdaptiveRecvByteBufAllocator(64, 2 << 10, 128 << 10).maxMessagesPerRead(64);
@@ -46,6 +42,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     private final Events events;
     private final Optional<TlsEndpoint> tls;
     private final Optional<ClientLogin> login;
+    private final ReadsInPlace reads;
     private Channel channel;
     /** Null without TLS, and until the end of the handshake. */
     private TlsShortcut shortcut;
@@ -65,6 +62,11 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
 
         /** @param bytes valid only during this call */
         void received(ByteBuffer bytes);
+
+        /** See {@link ResponseFrames#awaitedBytes}. */
+        default ByteBuffer awaitedBytes() {
+            return null;
+        }
 
         void lost(String why);
 
@@ -95,6 +97,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     PeerSocket(SocketLoop loop, Events events, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
         this.loop = loop;
         this.events = events;
+        this.reads = new ReadsInPlace(events::awaitedBytes);
         this.tls = tls;
         this.login = login;
     }
@@ -254,7 +257,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        context.channel().config().setRecvByteBufAllocator(tls.isEmpty() ? READ_SIZES : ENCRYPTED_READ_SIZES);
+        context.channel().config().setRecvByteBufAllocator(tls.isEmpty() ? reads : ENCRYPTED_READ_SIZES);
         if (tls.isEmpty()) {
             connected();
         }
@@ -289,7 +292,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
         ByteBuf bytes = (ByteBuf) message;
         try {
             if (!isClosed) {
-                events.received(bytes.nioBuffer());
+                events.received(reads.contentOf(bytes));
             }
         } finally {
             bytes.release();

@@ -52,15 +52,6 @@ public final class Peers implements PeerCalls {
     }
 
     @Override
-    public void freeAnswers(PeerAddress node) {
-        try {
-            loop.execute(() -> linkTo(node).freeAnswers());
-        } catch (RejectedExecutionException ended) {
-            // No more answers will come.
-        }
-    }
-
-    @Override
     public void lookAgain(PeerAddress node) {
         try {
             loop.execute(() -> linkTo(node).lookAgain());

@@ -41,8 +41,8 @@ record PendingCall<R>(int correlation, PeerCall<R> call, int bytes, long deadlin
                 .bytes();
     }
 
-    Finished<R> answered(WireReader body, int version) {
-        return new Finished<>(this, new Outcome.Answered<>(call.reader().read(body, version), version));
+    Finished<R> answered(WireReader body, int version, Runnable freeing) {
+        return new Finished<>(this, new Outcome.Answered<>(call.reader().read(body, version), version, freeing));
     }
 
     Finished<R> refused(Refusal refusal) {

@@ -46,9 +46,6 @@ class CallsUntilFencedTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {}
-
-        @Override
         public void lookAgain(PeerAddress node) {}
 
         @Override

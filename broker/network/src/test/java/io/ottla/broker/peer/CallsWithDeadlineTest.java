@@ -49,44 +49,20 @@ class CallsWithDeadlineTest {
     void callsShareOneTimerWhichEndsWithThem() {
         call();
         call();
-        assertThat(loop.timers).hasSize(1);
+        assertThat(loop.timerCount()).isOne();
 
         loop.breakConnections();
         loop.runNextTimer();
 
         assertThat(outcomes).hasSize(2).allMatch(Outcome.Disconnected.class::isInstance);
-        assertThat(loop.timers).isEmpty();
+        assertThat(loop.timerCount()).isZero();
     }
 
-    private static final class Loop implements PeerLoop, PeerCalls {
-        private final List<Runnable> timers = new ArrayList<>();
+    private static final class Loop extends TimerLoop implements PeerCalls {
         private final List<Runnable> breaks = new ArrayList<>();
-        private long nowMs;
-
-        void runNextTimer() {
-            timers.removeFirst().run();
-        }
 
         void breakConnections() {
             breaks.forEach(Runnable::run);
-        }
-
-        @Override
-        public void after(long delayMs, Runnable task) {
-            timers.add(() -> {
-                nowMs += delayMs;
-                task.run();
-            });
-        }
-
-        @Override
-        public long steadyMs() {
-            return nowMs;
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            task.run();
         }
 
         @Override
@@ -95,17 +71,9 @@ class CallsWithDeadlineTest {
         }
 
         @Override
-        public WatchedPort watch(PeerAddress node, Consumer<WatchedPort.State> onChange) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public <R> void call(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
             breaks.add(() -> then.accept(new Outcome.Disconnected<>("broken")));
         }
-
-        @Override
-        public void freeAnswers(PeerAddress node) {}
 
         @Override
         public void lookAgain(PeerAddress node) {}

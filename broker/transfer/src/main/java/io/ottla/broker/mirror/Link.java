@@ -46,7 +46,7 @@ final class Link {
     }
 
     void start(Counter bytes) {
-        CopyLimit limit = new CopyLimit(() -> choice().bytesPerSecond(), bytes);
+        CopyLimit limit = new CopyLimit(() -> choice().bytesPerSecond(), bytes, environment.memory());
         for (Shard shard : environment.partitions().shards()) {
             PartitionTable table = environment.partitions().tableOf(shard);
             PeerCalls peers = connect();

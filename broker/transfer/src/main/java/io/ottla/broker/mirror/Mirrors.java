@@ -12,6 +12,7 @@ import io.ottla.broker.mirror.report.MirrorSums;
 import io.ottla.broker.mirror.report.SourceReport;
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.peer.FetchShares;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.access.Operation;
@@ -42,7 +43,8 @@ public final class Mirrors implements OwnQuestion {
             Partitions partitions,
             Keeper.Environment keeping,
             Function<Waiting, BrokerCalls> own,
-            BiConsumer<String, Consumer<Waiting>> waiters) {}
+            BiConsumer<String, Consumer<Waiting>> waiters,
+            FetchShares memory) {}
 
     public Mirrors(List<SourceCluster> sources, Environment environment) {
         sources.forEach(source -> links.put(source.name(), new Link(source, environment)));

@@ -108,11 +108,6 @@ final class Cable {
             }
 
             @Override
-            public void freeAnswers(PeerAddress node) {
-                peers.freeAnswers(node);
-            }
-
-            @Override
             public void lookAgain(PeerAddress node) {
                 peers.lookAgain(node);
             }

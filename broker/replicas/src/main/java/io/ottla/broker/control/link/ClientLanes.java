@@ -86,11 +86,6 @@ final class ClientLanes {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {
-            // Another client may still read its answer from the same lane.
-        }
-
-        @Override
         public void close() {
             // The lanes outlive their clients.
         }

@@ -118,11 +118,6 @@ public final class Answers {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {
-            peers.freeAnswers(node);
-        }
-
-        @Override
         public void lookAgain(PeerAddress node) {
             peers.lookAgain(node);
         }

@@ -46,9 +46,6 @@ final class AnswerAppends {
 
     void append(CopiedPartition one, PartitionData data, ShardTurn turn) {
         ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
-        if (records.hasRemaining()) {
-            request.gotRecords();
-        }
         one.copied(records.remaining());
         append(new Piece(one, data, records, one.partition().log().logEndOffset()), turn);
     }
@@ -92,7 +89,6 @@ final class AnswerAppends {
                         () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
         one.staged(batches, data.highWatermark(), data.logStartOffset());
         if (!isCurrent.test(one)) {
-            request.keepRecords();
             return;
         }
         ByteBuffer records = piece.records();

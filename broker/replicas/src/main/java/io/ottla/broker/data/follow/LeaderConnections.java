@@ -67,11 +67,6 @@ final class LeaderConnections implements Leaders {
     }
 
     @Override
-    public void freeRecords(int leader) {
-        seatAt(leader).freeRecords();
-    }
-
-    @Override
     public void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then) {
         ListOffsetsRequest request = new ListOffsetsRequest()
                 .replicaId(settings.nodeId())

@@ -212,9 +212,6 @@ final class LeaderFetcher {
             leaders.endSession(leader);
             return;
         }
-        if (request.freesRecords()) {
-            leaders.freeRecords(leader);
-        }
         request.sent(turn.nowMs());
         leaders.fetch(leader, session.next(), this::answered);
     }
@@ -230,11 +227,11 @@ final class LeaderFetcher {
         }
     }
 
-    /** Tells if a partition is no longer copied. If it still has records to write, the answer's memory is kept. */
+    /** Tells if a partition is no longer copied. Its unwritten records are copied, since the answer will be freed. */
     private boolean noteIfOver(CopiedPartition one) {
         boolean isOver = !isCurrent(one);
         if (isOver && one.partition().log().writes().borrowsBuffers()) {
-            request.keepRecords();
+            one.partition().log().writes().copyBorrowed();
         }
         return isOver;
     }
@@ -401,8 +398,8 @@ final class LeaderFetcher {
         Step step = AnswerTable.stepFor(data, one.asked(), one.partition().log().highWatermark(), repair.maySkip(one));
         switch (step) {
             case Step.Append append -> {
-                appends.append(one, data, turn);
                 answered.add(one);
+                appends.append(one, data, turn);
             }
             case Step.Wait wait -> retryLater(one, wait.fault(), turn);
             case Step.Repair change -> {

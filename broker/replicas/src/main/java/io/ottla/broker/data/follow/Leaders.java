@@ -17,6 +17,7 @@ interface Leaders {
     /** Returns the way to the same leaders for replicas that catch up. Its requests hold up none of these. */
     Leaders forCatchUp();
 
+    /** The answer is valid until the next fetch, or the end of the session. Other answers then reuse its memory. */
     void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then);
 
     /**
@@ -27,12 +28,6 @@ interface Leaders {
 
     /** Tells that the shard has nothing to fetch for now. No fetch may be open, and the next one begins a session. */
     default void endSession(int leader) {}
-
-    /**
-     * Frees the memory of the records in the last answer of {@code leader}. Call this only when nothing reads them any more,
-     * because later records may use the same memory.
-     */
-    default void freeRecords(int leader) {}
 
     /** The ends of a leader's log. */
     enum End {

@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import io.ottla.storage.Invariant;
 
 /**
- * The state of a fetcher's one request, and of the memory that holds its answer. Pure.
+ * The state of a fetcher's one request. Pure.
  *
  * <pre>
  *   READY   ──sent──────────────────────────► OPEN
@@ -25,17 +25,7 @@ final class RequestCycle {
         PAUSED
     }
 
-    private enum Memory {
-        /** The last answer had no records. */
-        UNUSED,
-        /** The records of the last answer are written before the next request. */
-        USED,
-        /** A partition that is no longer copied may still have to write records from the last answer. */
-        KEPT
-    }
-
     private State state = State.READY;
-    private Memory memory = Memory.UNUSED;
     private long sentMs;
 
     State state() {
@@ -52,14 +42,8 @@ final class RequestCycle {
         return sentMs;
     }
 
-    /** True if the last answer has memory to be freed before the next request. */
-    boolean freesRecords() {
-        return memory == Memory.USED;
-    }
-
     void sent(long nowMs) {
         move(State.READY, State.OPEN);
-        memory = Memory.UNUSED;
         sentMs = nowMs;
     }
 
@@ -78,17 +62,6 @@ final class RequestCycle {
 
     void resumed() {
         move(State.PAUSED, State.READY);
-    }
-
-    void gotRecords() {
-        if (memory == Memory.UNUSED) {
-            memory = Memory.USED;
-        }
-    }
-
-    /** Notes that the memory of the last answer must not be freed. */
-    void keepRecords() {
-        memory = Memory.KEPT;
     }
 
     private void move(State from, State to) {

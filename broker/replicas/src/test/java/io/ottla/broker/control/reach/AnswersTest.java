@@ -38,9 +38,6 @@ class AnswersTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {}
-
-        @Override
         public void lookAgain(PeerAddress node) {}
 
         @Override

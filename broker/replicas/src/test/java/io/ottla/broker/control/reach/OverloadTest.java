@@ -62,9 +62,6 @@ class OverloadTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {}
-
-        @Override
         public void lookAgain(PeerAddress node) {}
 
         @Override

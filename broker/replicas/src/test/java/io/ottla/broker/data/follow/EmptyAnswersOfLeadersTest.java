@@ -55,11 +55,6 @@ class EmptyAnswersOfLeadersTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {
-            // There are none.
-        }
-
-        @Override
         public void lookAgain(PeerAddress node) {
             // No address changes here.
         }

@@ -99,11 +99,6 @@ class FetchesOfFollowersTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {
-            // There are none.
-        }
-
-        @Override
         public void lookAgain(PeerAddress node) {
             // No address changes here.
         }

@@ -7,11 +7,6 @@ import org.junit.jupiter.api.Test;
 class RequestCycleTest {
     private final RequestCycle request = new RequestCycle();
 
-    private void roundTrip() {
-        request.sent(0);
-        request.ended();
-    }
-
     @Test
     void aHurriedRequestIsInFlightUntilItEnds() {
         request.sent(0);
@@ -19,25 +14,5 @@ class RequestCycleTest {
         assertThat(request.isInFlight()).isTrue();
         request.ended();
         assertThat(request.state()).isEqualTo(RequestCycle.State.READY);
-    }
-
-    @Test
-    void onlyAnAnswerWithRecordsIsFreed() {
-        roundTrip();
-        request.gotRecords();
-        assertThat(request.freesRecords()).isTrue();
-        roundTrip();
-        assertThat(request.freesRecords()).isFalse();
-    }
-
-    @Test
-    void anAnswerIsKeptWhateverItsOtherPartitionsBringButTheNextIsFreed() {
-        roundTrip();
-        request.keepRecords();
-        request.gotRecords();
-        assertThat(request.freesRecords()).isFalse();
-        roundTrip();
-        request.gotRecords();
-        assertThat(request.freesRecords()).isTrue();
     }
 }

@@ -25,6 +25,13 @@ final class HelpTexts {
             entry(
                     "replica_fetchers",
                     "The highest number of connections over which this broker copies from one leader"),
+            entry(
+                    "replication_buffer_bytes",
+                    "Bytes of fetched records that are not written yet, and of idle buffers for more"),
+            entry(
+                    "replication_buffer_max_bytes",
+                    "The limit on the buffers for records that followers and mirrors fetch"),
+            entry("replication_buffer_waiting_fetches", "Fetches of replicas that catch up, and wait for a buffer"),
             entry("requests_in_flight_bytes", "Bytes of requests that are being read or not answered yet"),
             entry("connections", "Open connections"),
             entry("connections_accepted_total", "Accepted connections"),

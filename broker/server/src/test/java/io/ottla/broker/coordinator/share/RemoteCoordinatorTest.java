@@ -61,9 +61,6 @@ class RemoteCoordinatorTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {}
-
-        @Override
         public void lookAgain(PeerAddress node) {}
 
         @Override

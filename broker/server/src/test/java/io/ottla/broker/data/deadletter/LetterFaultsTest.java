@@ -52,9 +52,6 @@ class LetterFaultsTest {
         }
 
         @Override
-        public void freeAnswers(PeerAddress node) {}
-
-        @Override
         public void lookAgain(PeerAddress node) {}
 
         @Override

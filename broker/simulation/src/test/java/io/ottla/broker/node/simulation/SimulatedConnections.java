@@ -14,9 +14,7 @@ import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -33,9 +31,6 @@ final class SimulatedConnections implements PeerCalls {
     private final int address;
     private final SimulatedNetwork network;
     private final List<Pending<?>> open = new ArrayList<>();
-
-    /** The last fetch response from each node, until {@link #freeAnswers} is called for the node. */
-    private final Map<PeerAddress, byte[]> fetched = new HashMap<>();
 
     private boolean isClosed;
     private boolean wasAnyStuck;
@@ -65,18 +60,6 @@ final class SimulatedConnections implements PeerCalls {
         if (call.api() == ApiKey.ADD_PARTITIONS_TO_TXN) {
             cluster.log().trace("node " + loop.process().id + " loses its question about a transaction");
             loop.process().holdUpFor(call.timeoutMs() + LOST_CALL_LATE_MS);
-        }
-    }
-
-    /**
-     * Overwrites the node's last fetch response. A real connection may reuse its memory. A test fails if a log still
-     * needs these records.
-     */
-    @Override
-    public void freeAnswers(PeerAddress node) {
-        byte[] last = fetched.remove(node);
-        if (last != null) {
-            Arrays.fill(last, (byte) -1);
         }
     }
 
@@ -170,10 +153,9 @@ final class SimulatedConnections implements PeerCalls {
             }
             Runnable arrival = () -> {
                 if (isAwaited()) {
-                    if (call.api() == ApiKey.FETCH) {
-                        fetched.put(node, bytes.array());
-                    }
-                    end(new Outcome.Answered<>(call.reader().read(new WireReader(bytes.flip()), version), version));
+                    R read = call.reader().read(new WireReader(bytes.flip()), version);
+                    // Another response may reuse the memory. A test fails if a log still needs these records.
+                    end(new Outcome.Answered<>(read, version, () -> Arrays.fill(bytes.array(), (byte) -1)));
                 }
             };
             unlessStuck(network.isTooLarge(port.address, address, bytes::capacity), () -> back(arrival));

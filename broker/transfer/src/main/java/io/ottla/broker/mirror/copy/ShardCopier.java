@@ -7,6 +7,7 @@ import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.broker.mirror.source.SourceCluster;
+import io.ottla.broker.peer.FetchShares;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -16,6 +17,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.Backoff;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -156,15 +158,28 @@ public final class ShardCopier implements PartitionWatcher {
 
     /** Sends a request to the source. {@code then} runs on the shard, unless the connections were closed. */
     <R> void call(PeerAddress address, PeerCall<R> call, Consumer<Outcome<R>> then) {
-        peers.call(address, call, outcome -> {
+        peers.call(address, call, onShard(then));
+    }
+
+    /** Like {@link #call}, within the node's memory. The caller frees the answer. */
+    void fetch(
+            PeerAddress address,
+            SourceSession.Fetch fetch,
+            FetchShares.Account memory,
+            Consumer<Outcome<FetchResponse>> then) {
+        memory.fetch(fetch.request(), ended -> peers.call(address, fetch.call(), ended), onShard(then));
+    }
+
+    private <R> Consumer<Outcome<R>> onShard(Consumer<Outcome<R>> then) {
+        return outcome -> {
             if (!(outcome instanceof Outcome.Closed)) {
                 table.shard().sendEvenIfFull(later -> then.accept(outcome));
             }
-        });
+        };
     }
 
-    void freeAnswers(PeerAddress address) {
-        peers.freeAnswers(address);
+    FetchShares.Account newAccount() {
+        return limit.newAccount();
     }
 
     long answerBytesMax() {

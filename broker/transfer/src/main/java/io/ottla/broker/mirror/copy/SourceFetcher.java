@@ -1,6 +1,7 @@
 package io.ottla.broker.mirror.copy;
 
 import io.ottla.broker.mirror.source.SourceCluster;
+import io.ottla.broker.peer.FetchShares;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +45,7 @@ final class SourceFetcher {
     final PeerAddress address;
     private final ShardCopier copier;
     private final ShardTurn turn;
+    private final FetchShares.Account memory;
     private final SourceSession session = new SourceSession();
     private final Set<Copy> members = new LinkedHashSet<>();
     private final Set<Copy> toLocate = new LinkedHashSet<>();
@@ -51,6 +54,9 @@ final class SourceFetcher {
 
     /** The partitions of the last answer, until their records are written. */
     private final List<Copy> answered = new ArrayList<>();
+
+    /** The last answer, until its records are written or copied. */
+    private Optional<Outcome.Answered<FetchResponse>> unfreed = Optional.empty();
 
     /** True during a request, and during a pause after it. */
     private boolean isBusy;
@@ -70,6 +76,7 @@ final class SourceFetcher {
         this.address = address;
         this.copier = copier;
         this.turn = turn;
+        this.memory = copier.newAccount();
     }
 
     void add(Copy copy) {
@@ -107,6 +114,8 @@ final class SourceFetcher {
             askAgain(copy);
         }
         answered.clear();
+        unfreed.ifPresent(Outcome.Answered::free);
+        unfreed = Optional.empty();
         if (isBusy) {
             return;
         }
@@ -120,10 +129,10 @@ final class SourceFetcher {
             }
             isBusy = true;
             long sentMs = turn.nowMs();
-            copier.freeAnswers(address);
-            copier.call(
+            copier.fetch(
                     address,
                     session.next(waiting.isEmpty() ? WAIT_MS : SHORT_WAIT_MS, copier.answerBytesMax()),
+                    memory,
                     outcome -> fetched(outcome, sentMs));
         }
     }
@@ -209,6 +218,7 @@ final class SourceFetcher {
             failAll(SourceCluster.describe(address, outcome));
             return;
         }
+        unfreed = Optional.of(answer);
         FetchResponse response = answer.response();
         if (response.errorCode() != ErrorCode.NONE.code()) {
             // A restart may have ended the session, and may have cost the source records.

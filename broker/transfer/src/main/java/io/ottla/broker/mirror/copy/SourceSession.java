@@ -23,8 +23,7 @@ import java.util.Set;
  * no room for a session, each request names all partitions. Owned by a {@link SourceFetcher}.
  */
 final class SourceSession {
-    /** The largest answer whose memory a connection uses again, less room for its fields. */
-    private static final int ANSWER_BYTES = (4 << 20) - (256 << 10);
+    private static final int ANSWER_BYTES = 4 << 20;
 
     private static final int LAST_VERSION_WITH_NAMES = 12;
     private static final int NO_SESSION = 0;
@@ -90,7 +89,10 @@ final class SourceSession {
                 .filter(this::isAsked);
     }
 
-    PeerCall<FetchResponse> next(int waitMs, long bytesMax) {
+    /** A request, and the call that sends it. */
+    record Fetch(FetchRequest request, PeerCall<FetchResponse> call) {}
+
+    Fetch next(int waitMs, long bytesMax) {
         if (epoch == 0 || needsNewSession) {
             epoch = 0;
             needsNewSession = false;
@@ -109,12 +111,14 @@ final class SourceSession {
                 .forgottenTopicsData(forgottenTopics());
         changed.clear();
         VersionRange all = ApiKey.FETCH.versions();
-        return new PeerCall<>(
-                ApiKey.FETCH,
-                hasTopicsWithoutIds ? VersionRange.of(all.lowest(), LAST_VERSION_WITH_NAMES) : all,
-                version -> request,
-                FetchResponse::read,
-                waitMs + SourceCluster.TIMEOUT_MS);
+        return new Fetch(
+                request,
+                new PeerCall<>(
+                        ApiKey.FETCH,
+                        hasTopicsWithoutIds ? VersionRange.of(all.lowest(), LAST_VERSION_WITH_NAMES) : all,
+                        version -> request,
+                        FetchResponse::read,
+                        waitMs + SourceCluster.TIMEOUT_MS));
     }
 
     private List<FetchRequest.FetchTopic> changedTopics() {

@@ -16,7 +16,7 @@ class SourceSessionTest {
     private final SourceSession session = new SourceSession();
 
     private List<Integer> askedPartitions() {
-        var request = (FetchRequest) session.next(0, 1).body().apply(12);
+        var request = session.next(0, 1).request();
         return request.topics().getFirst().partitions().stream()
                 .map(FetchRequest.FetchPartition::partition)
                 .toList();

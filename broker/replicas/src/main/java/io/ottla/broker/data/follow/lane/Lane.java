@@ -1,11 +1,11 @@
 package io.ottla.broker.data.follow.lane;
 
+import io.ottla.broker.peer.FetchShares;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +30,15 @@ final class Lane {
     private final int leader;
     private final PeerLoop loop;
     private final LeaderCalls calls;
+    private final FetchShares.Account memory;
     private final LaneCount.Meter meter;
     private final IdleWait idle;
     private final BooleanSupplier expectsHandOver;
     private final MergedSession session = new MergedSession();
     /** The receivers of the open fetches, by shard. */
     private final Map<Integer, Consumer<Outcome<FetchResponse>>> receivers = new LinkedHashMap<>();
-    /** The shards that may still read records of the last answer. */
-    private final BitSet readers = new BitSet();
+
+    private final HeldResponses held = new HeldResponses();
 
     private enum State {
         READY,
@@ -55,16 +56,17 @@ final class Lane {
     /** @param expectsHandOver true while replicas catch up with this leader on other lanes */
     Lane(
             int leader,
-            PeerLoop loop,
-            LeaderCalls calls,
+            Lanes.Connections connections,
+            FetchShares budget,
             LaneCount count,
             IdleWait idle,
             BooleanSupplier expectsHandOver) {
         this.expectsHandOver = expectsHandOver;
         this.idle = idle;
         this.leader = leader;
-        this.loop = loop;
-        this.calls = calls;
+        this.loop = connections.loop();
+        this.calls = connections.calls();
+        this.memory = budget.newAccount();
         this.meter = count.newMeter();
     }
 
@@ -72,9 +74,8 @@ final class Lane {
         return calls;
     }
 
-    /** @param freesRecords true if the shard no longer reads the records of its last answer */
-    void fetch(int shard, FetchRequest request, boolean freesRecords, Consumer<Outcome<FetchResponse>> then) {
-        if (!onLoop(() -> add(shard, request, freesRecords, then))) {
+    void fetch(int shard, FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
+        if (!onLoop(() -> add(shard, request, then))) {
             then.accept(new Outcome.Closed<>());
         }
     }
@@ -90,6 +91,7 @@ final class Lane {
     /** Ends the session of a shard that has no open fetch, so that no request waits for it. */
     void leave(int shard) {
         onLoop(() -> {
+            held.release(shard);
             session.remove(shard);
             goOn();
         });
@@ -105,13 +107,8 @@ final class Lane {
         }
     }
 
-    private void add(int shard, FetchRequest request, boolean freesRecords, Consumer<Outcome<FetchResponse>> then) {
-        if (freesRecords && readers.get(shard)) {
-            readers.clear(shard);
-            if (readers.isEmpty()) {
-                calls.freeRecords(leader);
-            }
-        }
+    private void add(int shard, FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
+        held.release(shard);
         if (session.isAbsent(shard)) {
             meter.cameLate();
         }
@@ -120,8 +117,7 @@ final class Lane {
             hurry();
             goOn();
         } else {
-            FetchResponse refusal = new FetchResponse().errorCode(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code());
-            then.accept(new Outcome.Answered<>(refusal, FetchRequest.HIGHEST_VERSION));
+            then.accept(refusal(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code()));
         }
     }
 
@@ -155,7 +151,6 @@ final class Lane {
 
     private void send(long nowMs) {
         state = State.OPEN;
-        readers.clear();
         FetchRequest request = session.next(nowMs);
         if (!request.topics().isEmpty() || request.maxWaitMs() == 0) {
             newsMs = nowMs;
@@ -166,7 +161,7 @@ final class Lane {
             // A late shard, or a replica that has caught up, can confirm its records only after this wait.
             request.maxWaitMs(Math.min(request.maxWaitMs(), PATIENCE_MS));
         }
-        calls.fetch(leader, request, outcome -> onLoop(() -> ended(outcome)));
+        memory.fetch(request, then -> calls.fetch(leader, request, then), outcome -> onLoop(() -> ended(outcome)));
     }
 
     private void awaitShards(long waitMs) {
@@ -187,8 +182,8 @@ final class Lane {
             List<MergedSession.Part> parts = session.answered(answer.response(), answeredMs);
             newsMs = answer.response().responses().isEmpty() ? newsMs : answeredMs;
             meter.answered(parts, answeredMs);
+            held.hold(answer, parts);
             for (MergedSession.Part part : parts) {
-                readers.set(part.shard(), part.recordBytes() > 0);
                 receivers.remove(part.shard()).accept(new Outcome.Answered<>(part.response(), answer.version()));
             }
             // Shards may have run on this thread. They have held each other up, but the wait for them begins only now.
@@ -201,8 +196,21 @@ final class Lane {
             onLoop(this::goOn);
         } else {
             session.failed();
-            receivers.values().forEach(receiver -> receiver.accept(outcome));
+            Outcome<FetchResponse> failure = withoutMemory(outcome);
+            receivers.values().forEach(receiver -> receiver.accept(failure));
             receivers.clear();
         }
+    }
+
+    private static Outcome<FetchResponse> withoutMemory(Outcome<FetchResponse> failure) {
+        if (failure instanceof Outcome.Answered<FetchResponse> answer) {
+            answer.free();
+            return refusal(answer.response().errorCode());
+        }
+        return failure;
+    }
+
+    private static Outcome<FetchResponse> refusal(short errorCode) {
+        return new Outcome.Answered<>(new FetchResponse().errorCode(errorCode), FetchRequest.HIGHEST_VERSION);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow.lane;
 
+import io.ottla.broker.peer.FetchShares;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.wire.message.FetchRequest;
@@ -16,8 +17,8 @@ import java.util.function.IntFunction;
 public final class Lanes implements AutoCloseable {
     private final LaneLimits limits;
     private final IdleWait idle;
-    private final IntFunction<PeerLoop> loops;
-    private final IntFunction<PeerLoop> catchUpLoops;
+    private final Resources own;
+    private final Resources ofCatchUp;
     private final Function<PeerLoop, LeaderCalls> connect;
     private final Map<Integer, LaneCount> counts = new ConcurrentHashMap<>();
     private final Map<Key, Lane> lanes = new ConcurrentHashMap<>();
@@ -34,29 +35,33 @@ public final class Lanes implements AutoCloseable {
 
     private record Key(int leader, int index) {}
 
-    private record Connections(PeerLoop loop, LeaderCalls calls) {}
+    record Connections(PeerLoop loop, LeaderCalls calls) {}
 
     /**
+     * The threads and the memory of one kind of lanes.
+     *
      * @param loops takes the index of a lane
-     * @param connect returns new connections
      */
+    public record Resources(IntFunction<PeerLoop> loops, FetchShares memory) {}
+
+    /** @param connect returns new connections */
     public Lanes(
             LaneLimits limits,
             IdleWait idle,
-            IntFunction<PeerLoop> loops,
-            IntFunction<PeerLoop> catchUpLoops,
+            Resources own,
+            Resources ofCatchUp,
             Function<PeerLoop, LeaderCalls> connect) {
         this.limits = limits;
         this.idle = idle;
-        this.loops = loops;
-        this.catchUpLoops = catchUpLoops;
+        this.own = own;
+        this.ofCatchUp = ofCatchUp;
         this.connect = connect;
     }
 
     /** The lanes for replicas that catch up. */
     public Lanes forCatchUp() {
-        Lanes apart = catchUp.updateAndGet(made ->
-                made != null ? made : new Lanes(limits.forCatchUp(), idle, catchUpLoops, catchUpLoops, connect));
+        Lanes apart = catchUp.updateAndGet(
+                made -> made != null ? made : new Lanes(limits.forCatchUp(), idle, ofCatchUp, ofCatchUp, connect));
         if (isClosed) {
             apart.close();
         }
@@ -80,7 +85,7 @@ public final class Lanes implements AutoCloseable {
 
     private Connections connectionsOf(int index) {
         Connections found = connections.computeIfAbsent(index, any -> {
-            PeerLoop loop = loops.apply(index);
+            PeerLoop loop = own.loops().apply(index);
             return new Connections(loop, connect.apply(loop));
         });
         if (isClosed) {
@@ -103,7 +108,6 @@ public final class Lanes implements AutoCloseable {
         private final LaneCount count;
         private int index;
         private Lane lane;
-        private boolean freesRecords;
         private boolean hasSession;
 
         private Seat(int shard, int leader) {
@@ -114,14 +118,18 @@ public final class Lanes implements AutoCloseable {
         }
 
         private void take(int next) {
-            Connections own = connectionsOf(next);
+            Connections shared = connectionsOf(next);
             index = next;
             lane = lanes.computeIfAbsent(
                     new Key(leader, next),
-                    any -> new Lane(leader, own.loop(), own.calls(), count, idle, () -> catchesUpWith(leader)));
+                    any -> new Lane(leader, shared, own.memory(), count, idle, () -> catchesUpWith(leader)));
         }
 
-        /** @param then runs on any thread */
+        /**
+         * Frees the shard's last answer, and fetches.
+         *
+         * @param then runs on any thread
+         */
         public void fetch(FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
             int due = shard % count.get();
             if (due != index) {
@@ -132,20 +140,14 @@ public final class Lanes implements AutoCloseable {
                 hasSession = true;
                 sessions.merge(leader, 1, Integer::sum);
             }
-            lane.fetch(shard, request, freesRecords, then);
-            freesRecords = false;
+            lane.fetch(shard, request, then);
         }
 
         public void endWait() {
             lane.endWait(shard);
         }
 
-        /** Notes for the next fetch that the records of the last answer are written. */
-        public void freeRecords() {
-            freesRecords = true;
-        }
-
-        /** Ends the shard's session. No fetch may be open. */
+        /** Frees the shard's last answer, and ends its session. No fetch may be open. */
         public void leave() {
             if (hasSession) {
                 hasSession = false;

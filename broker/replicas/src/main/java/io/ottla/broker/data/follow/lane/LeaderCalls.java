@@ -78,10 +78,6 @@ public record LeaderCalls(
         addresses.apply(leader).ifPresent(peers::lookAgain);
     }
 
-    void freeRecords(int leader) {
-        addresses.apply(leader).ifPresent(peers::freeAnswers);
-    }
-
     public <R> void call(int leader, PeerCall<R> call, Consumer<Outcome<R>> then) {
         Optional<PeerAddress> address = addresses.apply(leader);
         if (address.isPresent()) {

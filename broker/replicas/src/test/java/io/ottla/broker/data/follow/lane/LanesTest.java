@@ -44,6 +44,7 @@ class LanesTest {
         leader.answer(0, 1, 2, 3);
         shards.forEach(shard -> shard.answers = 0);
         leader.hurries = 0;
+        leader.frees = 0;
     }
 
     @Test
@@ -99,6 +100,7 @@ class LanesTest {
         assertThat(leader.frees).isZero();
 
         shards.get(1).fetch();
+        assertThat(leader.frees).isOne();
         assertThat(leader.hurries).isOne();
         leader.answer(0);
         assertThat(leader.offsets).containsEntry(1, 10L);
@@ -166,6 +168,7 @@ class LanesTest {
         leader.answer(10, 1);
         shards.get(1).seat.leave();
 
+        assertThat(leader.frees).isOne();
         assertThat(leader.offsets).containsOnlyKeys(0, 2, 3);
     }
 
@@ -237,7 +240,6 @@ class LanesTest {
             FetchTopic topic = new FetchTopic().topicId(TOPIC).partitions(List.of(position));
             List<FetchTopic> changed = session != 0 && offset == askedOffset ? List.of() : List.of(topic);
             askedOffset = offset;
-            seat.freeRecords();
             seat.fetch(new FetchRequest().sessionId(session).maxWaitMs(WAIT_MS).topics(changed), this::take);
         }
 
@@ -307,18 +309,13 @@ class LanesTest {
                             .map(data ->
                                     new FetchableTopicResponse().topicId(TOPIC).partitions(List.of(data)))
                             .toList());
-            end(new Outcome.Answered<>(response, FetchRequest.HIGHEST_VERSION));
+            end(new Outcome.Answered<>(response, FetchRequest.HIGHEST_VERSION, () -> frees++));
         }
 
         void end(Outcome<FetchResponse> outcome) {
             var open = receiver;
             receiver = null;
             open.accept(outcome);
-        }
-
-        @Override
-        public void freeAnswers(PeerAddress node) {
-            frees++;
         }
 
         @Override

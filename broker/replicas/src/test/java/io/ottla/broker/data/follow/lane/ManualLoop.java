@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow.lane;
 
+import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
@@ -26,11 +27,12 @@ public final class ManualLoop implements PeerLoop {
 
     /** Lanes on this loop, for a broker whose answers count as large from 1,000 bytes on. */
     public Lanes lanes(int shards, Supplier<PeerCalls> peers, LongSupplier brokerEpoch) {
+        FetchMemory memory = new FetchMemory(128 << 20, this);
         return new Lanes(
                 LaneLimits.of(1, shards, 2_000),
                 IdleWait.of(30_000, 30_000, leader -> leadersCanBeHurried),
-                index -> this,
-                index -> this,
+                new Lanes.Resources(index -> this, memory.fresh()),
+                new Lanes.Resources(index -> this, memory.catchUp()),
                 loop -> new LeaderCalls(
                         peers.get(), id -> Optional.of(new PeerAddress("leader", 1)), 1, brokerEpoch, 30_000));
     }
