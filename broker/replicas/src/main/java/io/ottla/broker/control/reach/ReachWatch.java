@@ -7,6 +7,7 @@ import io.ottla.controller.decide.Reach;
 import io.ottla.controller.image.BrokerRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public final class ReachWatch {
     /** An overload comes and goes, and concerns many brokers. It gets one warning in this many rounds. */
     private static final int ROUNDS_OF_OVERLOAD_WARNING = 120;
 
+    /** An overload first looks like a firewall. It shows only when the late answers come, so the log waits for them. */
+    private static final int ROUNDS_UNTIL_NETWORK_WARNING = 20;
+
     private final Supplier<Collection<BrokerRegistration>> others;
     private final Supplier<Set<Integer>> hung;
     private final IntFunction<Optional<PeerAddress>> addresses;
@@ -46,6 +50,9 @@ public final class ReachWatch {
     private final Delays delays = new Delays();
     /** The brokers whose silence the log has put down to the network. */
     private final Set<Integer> warnedOf = new HashSet<>();
+
+    /** For each unreached broker, the rounds in which no overload has explained its silence. */
+    private final Map<Integer, Integer> unexplainedRounds = new HashMap<>();
 
     private long nextOverloadWarningRound;
     private Reach told = Reach.UNTOLD;
@@ -157,6 +164,7 @@ public final class ReachWatch {
 
     private void log(Set<Integer> active) {
         warnedOf.retainAll(active);
+        unexplainedRounds.keySet().retainAll(unreached.keySet());
         List<Integer> late = new ArrayList<>();
         for (int id : active) {
             if (!unreached.containsKey(id)) {
@@ -165,7 +173,9 @@ public final class ReachWatch {
                 }
             } else if (isLate(id)) {
                 late.add(id);
-            } else if (warnedOf.add(id)) {
+            } else if (!warnedOf.contains(id)
+                    && unexplainedRounds.merge(id, 1, Integer::sum) > ROUNDS_UNTIL_NETWORK_WARNING) {
+                warnedOf.add(id);
                 LOG.warn("{}", describe(id));
             }
         }

@@ -179,7 +179,7 @@ class OverloadTest {
     @Test
     void aBlockedPortIsNamedEvenOnAnOverloadedMachine() {
         machine.small = new Ending(refused(Refusal.Cause.UNREACHABLE), TIMEOUT_ROUNDS);
-        run(40, 200);
+        run(60, 200);
         assertThat(log.warnings()).filteredOn(line -> line.contains("firewall")).hasSize(3);
 
         machine.small = new Ending(ANSWERED, 0);
@@ -188,11 +188,24 @@ class OverloadTest {
     }
 
     @Test
+    void silencesOfSomeSecondsAreNotBlamedOnTheNetwork() {
+        for (int bout = 0; bout < 5; bout++) {
+            machine.small = new Ending(TIMED_OUT, TIMEOUT_ROUNDS);
+            run(20, 0);
+            assertThat(watch.unreached()).containsExactly(2, 3, 4);
+            machine.small = new Ending(ANSWERED, 0);
+            run(10, 0);
+        }
+
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
     void onePauseIsNoOverload() {
         run(5, 0);
         run(1, 3_000);
         machine.small = new Ending(TIMED_OUT, TIMEOUT_ROUNDS);
-        run(20, 0);
+        run(40, 0);
 
         assertThat(log.lines()).hasSize(3).allMatch(line -> line.contains("firewall"));
     }
