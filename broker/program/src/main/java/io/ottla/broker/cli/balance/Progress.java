@@ -12,6 +12,7 @@ final class Progress {
     private final long totalBytes;
     private int endedMoves;
     private long endedBytes;
+    private long reportedBytes;
     private Optional<Sample> first = Optional.empty();
     private long dueMs = Long.MIN_VALUE;
 
@@ -34,10 +35,12 @@ final class Progress {
     /** @param copiedBytes the bytes that the running moves have copied */
     String report(List<Move> running, long copiedBytes, long nowMs) {
         Sample now = new Sample(endedBytes + copiedBytes, nowMs);
-        String outlook = first.map(start -> copiedBytes < Move.bytesToCopy(running)
-                        ? timeLeft(start, now)
-                        : ", catching up with new records")
+        // Small copies have their planned bytes at almost every look. That is news only if nothing else goes on.
+        boolean isCatchingUp =
+                copiedBytes >= Move.bytesToCopy(running) && (now.bytes() == reportedBytes || now.bytes() >= totalBytes);
+        String outlook = first.map(start -> isCatchingUp ? ", catching up with new records" : timeLeft(start, now))
                 .orElse("");
+        reportedBytes = now.bytes();
         first = first.or(() -> Optional.of(now));
         dueMs = nowMs + INTERVAL_MS;
         return endedMoves + " of " + totalMoves + " partitions done, " + PlanReport.size(now.bytes()) + " of "
