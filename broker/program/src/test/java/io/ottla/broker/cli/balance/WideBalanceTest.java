@@ -19,6 +19,9 @@ import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.ElectLeadersRequest;
 import io.ottla.wire.message.ElectLeadersResponse;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.ottla.wire.message.ListPartitionReassignmentsRequest;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
@@ -33,7 +36,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +54,9 @@ class WideBalanceTest {
         final Map<TopicPartition, List<Integer>> moving = new TreeMap<>();
         final List<String> output = new ArrayList<>();
         long usableBytes = Long.MAX_VALUE;
+        Optional<Long> bytesPerSecond = Optional.empty();
+        final Set<String> throttledTopics = new TreeSet<>();
+        int requestsForTopicSettings;
         /** Counts the requests, and the brokers, partitions and logs in their responses. */
         long work;
 
@@ -64,7 +72,7 @@ class WideBalanceTest {
 
         Plan balance() throws Exception {
             return new Balancer(new ClusterAdmin(this, List.of(), 0), this, output::add)
-                    .apply(new Goal.Even(), Optional.empty());
+                    .apply(new Goal.Even(), bytesPerSecond);
         }
 
         @Override
@@ -78,6 +86,7 @@ class WideBalanceTest {
                 case DescribeClusterRequest request ->
                     new DescribeClusterResponse().clusterId("c").brokers(List.of());
                 case ElectLeadersRequest request -> new ElectLeadersResponse().replicaElectionResults(List.of());
+                case IncrementalAlterConfigsRequest request -> configure(request);
                 default -> new DescribeConfigsResponse().results(List.of());
             };
         }
@@ -135,6 +144,24 @@ class WideBalanceTest {
             return new AlterPartitionReassignmentsResponse().responses(List.of());
         }
 
+        private ApiMessage configure(IncrementalAlterConfigsRequest request) {
+            List<AlterConfigsResourceResponse> responses = new ArrayList<>();
+            for (var each : request.resources()) {
+                if (each.configs().getFirst().value() == null) {
+                    throttledTopics.remove(each.resourceName());
+                } else if (topics.containsKey(each.resourceName())) {
+                    throttledTopics.add(each.resourceName());
+                }
+                responses.add(new AlterConfigsResourceResponse()
+                        .resourceType(each.resourceType())
+                        .resourceName(each.resourceName()));
+            }
+            if (topics.containsKey(responses.getFirst().resourceName())) {
+                requestsForTopicSettings++;
+            }
+            return new IncrementalAlterConfigsResponse().responses(responses);
+        }
+
         private ApiMessage ongoing() {
             List<OngoingTopicReassignment> left = new ArrayList<>();
             for (TopicPartition name : List.copyOf(moving.keySet())) {
@@ -184,6 +211,16 @@ class WideBalanceTest {
         assertThat(workForEachMove(99, 5_000))
                 .isLessThan(2 * workForEachMove(9, 500))
                 .isLessThan(8 * PARTITIONS_A_TOPIC);
+    }
+
+    @Test
+    void theThrottlesOfManyTopicsShareTheirRequests() throws Exception {
+        Cluster cluster = new Cluster(30, 2_000);
+        cluster.bytesPerSecond = Optional.of(1_000L);
+        cluster.balance();
+
+        assertThat(cluster.requestsForTopicSettings).isBetween(1, 2 * cluster.topics.size());
+        assertThat(cluster.throttledTopics).isEmpty();
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -248,7 +249,23 @@ public final class ClusterAdmin {
 
     /** Makes all changes at once. */
     void configure(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
-        check("change the settings of " + label(resource), Configs.change(this::send, resource, changes, false));
+        configure(Map.of(resource, changes), changed -> {});
+    }
+
+    /**
+     * Changes a single broker, or many topics in one request.
+     *
+     * @param changed gets each resource that has taken its changes, even if another one is refused
+     */
+    void configure(Map<ConfigResource, List<AlterableConfig>> changes, Consumer<ConfigResource> changed)
+            throws IOException {
+        var replies = Configs.changeAll(this::send, changes, false);
+        replies.keySet().stream()
+                .filter(resource -> HARMLESS.contains(replies.get(resource).error()))
+                .forEach(changed);
+        for (var reply : replies.entrySet()) {
+            check("change the settings of " + label(reply.getKey()), reply.getValue());
+        }
     }
 
     static String label(ConfigResource resource) {

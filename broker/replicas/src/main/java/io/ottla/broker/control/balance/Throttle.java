@@ -6,10 +6,12 @@ import io.ottla.controller.balance.Move;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -89,9 +91,7 @@ public final class Throttle {
         List<ConfigResource> unrated =
                 brokersOf(copies).stream().filter(id -> !rated.contains(id)).toList();
         takeOver(byTopic.keySet(), unrated);
-        for (var topic : byTopic.entrySet()) {
-            coverTopic(topic.getKey(), topic.getValue());
-        }
+        coverTopics(byTopic);
         for (ConfigResource broker : unrated) {
             coverBroker(broker);
         }
@@ -104,18 +104,21 @@ public final class Throttle {
      */
     public void release(List<Move> ended, List<Move> moving) throws IOException {
         Set<String> busy = ClusterAdmin.byTopic(moving).keySet();
-        for (var topic : ClusterAdmin.byTopic(limited(ended)).entrySet()) {
-            ConfigResource resource = ConfigResource.topic(topic.getKey());
-            if (busy.contains(topic.getKey())) {
-                cluster.configure(
-                        resource,
+        Map<ConfigResource, List<AlterableConfig>> shortened = new TreeMap<>();
+        List<ConfigResource> idle = new ArrayList<>();
+        ClusterAdmin.byTopic(limited(ended)).forEach((topic, copies) -> {
+            if (busy.contains(topic)) {
+                shortened.put(
+                        ConfigResource.topic(topic),
                         List.of(
-                                Edit.SUBTRACT.of(SENDERS, entries(topic.getValue(), Move::involved)),
-                                Edit.SUBTRACT.of(RECEIVERS, entries(topic.getValue(), Move::added))));
+                                Edit.SUBTRACT.of(SENDERS, entries(copies, Move::involved)),
+                                Edit.SUBTRACT.of(RECEIVERS, entries(copies, Move::added))));
             } else {
-                unmark(resource, TOPIC_KEYS);
+                idle.add(ConfigResource.topic(topic));
             }
-        }
+        });
+        cluster.configure(shortened, changed -> {});
+        unmark(idle, TOPIC_KEYS);
     }
 
     /**
@@ -127,12 +130,14 @@ public final class Throttle {
         Map<String, List<Move>> byTopic = ClusterAdmin.byTopic(copies);
         var lists = cluster.ownValues(
                 byTopic.keySet().stream().map(ConfigResource::topic).toList(), TOPIC_KEYS);
+        Map<String, List<Move>> uncovered = new TreeMap<>();
         for (var topic : byTopic.entrySet()) {
             Map<String, String> values = lists.getOrDefault(ConfigResource.topic(topic.getKey()), Map.of());
             if (values.isEmpty() || (isMarked(values) && !listsReceivers(values, topic.getValue()))) {
-                coverTopic(topic.getKey(), topic.getValue());
+                uncovered.put(topic.getKey(), topic.getValue());
             }
         }
+        coverTopics(uncovered);
         for (ConfigResource broker : brokersOf(copies)) {
             if (cluster.ownValues(List.of(broker), BROKER_KEYS).isEmpty()) {
                 coverBroker(broker);
@@ -162,31 +167,35 @@ public final class Throttle {
                 .toList();
     }
 
-    private void coverTopic(String topic, List<Move> copies) throws IOException {
+    private void coverTopics(Map<String, List<Move>> copiesByTopic) throws IOException {
+        Map<ConfigResource, List<AlterableConfig>> changes = new TreeMap<>();
         // Any replica may come to lead. Appending keeps the entries of another command.
-        mark(
+        copiesByTopic.forEach((topic, copies) -> changes.put(
                 ConfigResource.topic(topic),
                 List.of(
                         Edit.APPEND.of(SENDERS, TOPIC_MARK + "," + entries(copies, Move::involved)),
-                        Edit.APPEND.of(RECEIVERS, entries(copies, Move::added))));
+                        Edit.APPEND.of(RECEIVERS, entries(copies, Move::added)))));
+        cluster.configure(changes, marked::add);
     }
 
     private void coverBroker(ConfigResource broker) throws IOException {
         String rate = bytesPerSecond.orElseThrow().toString();
-        mark(broker, BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
+        cluster.configure(
+                broker, BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
+        marked.add(broker);
         rated.add(broker);
     }
 
-    private void mark(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
-        cluster.configure(resource, changes);
-        marked.add(resource);
-    }
-
-    private void unmark(ConfigResource resource, List<String> keys) throws IOException {
-        cluster.configure(
-                resource, keys.stream().map(key -> Edit.DELETE.of(key, null)).toList());
-        marked.remove(resource);
-        rated.remove(resource);
+    /** @param resources topics, or a single broker */
+    private void unmark(List<ConfigResource> resources, List<String> keys) throws IOException {
+        List<AlterableConfig> deletions =
+                keys.stream().map(key -> Edit.DELETE.of(key, null)).toList();
+        Map<ConfigResource, List<AlterableConfig>> changes = new TreeMap<>();
+        resources.forEach(resource -> changes.put(resource, deletions));
+        cluster.configure(changes, resource -> {
+            marked.remove(resource);
+            rated.remove(resource);
+        });
     }
 
     private static String entries(List<Move> moves, Function<Move, List<Integer>> brokers) {
@@ -198,10 +207,12 @@ public final class Throttle {
 
     /** A broker that is down keeps its rates until a later call. Without the lists, they limit nothing. */
     public void remove() throws IOException {
-        for (ConfigResource resource : List.copyOf(marked)) {
-            boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
-            if (isTopic || cluster.running().containsKey(Integer.valueOf(resource.name()))) {
-                unmark(resource, isTopic ? TOPIC_KEYS : BROKER_KEYS);
+        Map<Boolean, List<ConfigResource>> byIsTopic =
+                marked.stream().collect(Collectors.partitioningBy(each -> each.type() == ConfigResource.Type.TOPIC));
+        unmark(byIsTopic.get(true), TOPIC_KEYS);
+        for (ConfigResource broker : byIsTopic.get(false)) {
+            if (cluster.running().containsKey(Integer.valueOf(broker.name()))) {
+                unmark(List.of(broker), BROKER_KEYS);
             }
         }
     }
