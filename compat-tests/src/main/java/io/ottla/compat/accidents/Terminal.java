@@ -13,11 +13,11 @@ import java.util.List;
  *
  * @param home the folder of the cluster
  */
-record Terminal(Path home, String bootstrap) {
+public record Terminal(Path home, String bootstrap) {
     private static final Duration AT_MOST = Duration.ofMinutes(3);
 
     /** The command that runs a line. */
-    List<String> command(String line) {
+    public List<String> command(String line) {
         return List.of(
                 "env",
                 "-u",
