@@ -4,12 +4,10 @@ import io.ottla.bench.load.Frames;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Message;
 import io.ottla.wire.io.WireReader;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 
 /** Sends requests to a broker over one connection, and waits for the answer to each. For use by one thread. */
 final class GroupConnection implements AutoCloseable {
@@ -30,16 +28,7 @@ final class GroupConnection implements AutoCloseable {
     /** Sends a request, and returns the body of its answer. */
     WireReader ask(ApiKey api, int version, Message request) {
         try {
-            ByteBuffer frame = Frames.request(api, version, request);
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            socket.getOutputStream().write(bytes);
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] answer = new byte[in.readInt()];
-            in.readFully(answer);
-            WireReader body = new WireReader(ByteBuffer.wrap(answer));
-            Frames.readHeader(body, api, version);
-            return body;
+            return Frames.ask(socket, api, version, request);
         } catch (IOException e) {
             throw new UncheckedIOException("the broker did not answer " + api, e);
         }

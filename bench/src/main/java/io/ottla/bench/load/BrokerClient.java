@@ -24,7 +24,6 @@ import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -272,17 +271,8 @@ public final class BrokerClient implements AutoCloseable {
     }
 
     private WireReader ask(ApiKey api, int version, Message request) {
-        ByteBuffer frame = Frames.request(api, version, request);
         try {
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            socket.getOutputStream().write(bytes);
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] answer = new byte[in.readInt()];
-            in.readFully(answer);
-            WireReader body = new WireReader(ByteBuffer.wrap(answer));
-            Frames.readHeader(body, api, version);
-            return body;
+            return Frames.ask(socket, api, version, request);
         } catch (IOException e) {
             throw new UncheckedIOException("the broker did not answer " + api, e);
         }

@@ -7,6 +7,9 @@ import io.ottla.wire.header.ResponseHeader;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.Message;
 import io.ottla.wire.io.WireReader;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 
@@ -39,6 +42,20 @@ public final class Frames {
                 .clientId(CLIENT_ID);
         return Encoder.frame(header, HeaderVersions.request(api, version), body, version, room)
                 .bytes();
+    }
+
+    /** Sends a request, waits for its answer, and returns the answer's body. */
+    public static WireReader ask(Socket socket, ApiKey api, int version, Message request) throws IOException {
+        ByteBuffer frame = request(api, version, request);
+        byte[] bytes = new byte[frame.remaining()];
+        frame.get(bytes);
+        socket.getOutputStream().write(bytes);
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        byte[] answer = new byte[in.readInt()];
+        in.readFully(answer);
+        WireReader body = new WireReader(ByteBuffer.wrap(answer));
+        readHeader(body, api, version);
+        return body;
     }
 
     /** Reads the header of an answer, and returns its correlation id. */

@@ -4,11 +4,9 @@ import io.ottla.bench.load.Frames;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Message;
 import io.ottla.wire.io.WireReader;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 
 /** Sends requests to the controllers on this machine, one by one. For use by one thread. */
 final class ControllerCalls implements AutoCloseable {
@@ -24,16 +22,7 @@ final class ControllerCalls implements AutoCloseable {
                 socket.setSoTimeout(RESPONSE_WITHIN_MS);
                 socket.setTcpNoDelay(true);
             }
-            ByteBuffer frame = Frames.request(api, version, request);
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            socket.getOutputStream().write(bytes);
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] response = new byte[in.readInt()];
-            in.readFully(response);
-            WireReader body = new WireReader(ByteBuffer.wrap(response));
-            Frames.readHeader(body, api, version);
-            return body;
+            return Frames.ask(socket, api, version, request);
         } catch (IOException e) {
             socket.close();
             throw e;
