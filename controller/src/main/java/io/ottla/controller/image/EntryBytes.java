@@ -15,8 +15,8 @@ import io.ottla.wire.io.Uuid;
 final class EntryBytes {
     private static final int TOPIC = 400;
     private static final int PARTITION = 120;
-    /** A broker's place in the lists of a partition. */
-    private static final int LISTED_REPLICA = 32;
+    /** A broker's place in the lists of a partition, and by calculation 12 bytes in the {@link PartitionIndex}. */
+    private static final int LISTED_REPLICA = 32 + 12;
     /** An open log with one segment. Records in it add about a quarter. */
     private static final int REPLICA = 1_580;
     /** The state of a leader for one follower, or of a follower for its leader. */
