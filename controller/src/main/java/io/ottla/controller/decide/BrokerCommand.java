@@ -5,9 +5,13 @@ import io.ottla.storage.TopicPartition;
 import java.util.List;
 
 /**
- * A command that may change all partitions of one broker. If these are many, the controller first changes them in
+ * A command that may take a broker out of all its partitions. If these are many, the controller first changes them in
  * {@link Step}s, and serves others in between. The command itself follows, and changes whatever is left. So its result
  * does not depend on the steps, and neither on what other commands have done meanwhile.
+ *
+ * <p>Another controller may take over after any step, also one of Kafka. It elects leaders only when it fences or
+ * unfences a broker. So a partition loses its last leader together with the fence, and gets it back together with the
+ * unfence. Steps change neither, unless the broker is already shutting down or fenced.
  *
  * @param <R> the type of the reply
  */

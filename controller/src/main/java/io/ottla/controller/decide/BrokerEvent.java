@@ -4,6 +4,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.io.Uuid;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** A change of a broker, as its partitions see it. The image does not show the change yet. */
 sealed interface BrokerEvent {
@@ -25,6 +26,11 @@ sealed interface BrokerEvent {
     /** The replicas that may have lost committed records. */
     default ReplicaList doubted() {
         return ReplicaList.EMPTY;
+    }
+
+    /** The event for a partition that this one would leave without a leader. */
+    default BrokerEvent asLastResort(PartitionRegistration partition) {
+        return this;
     }
 
     /** The broker is unfenced. */
@@ -50,6 +56,15 @@ sealed interface BrokerEvent {
         @Override
         public boolean removes(int id) {
             return id == brokerId || alsoLost.contains(id);
+        }
+
+        /** As in Kafka, a lost broker with all records may lead until its own fence, since it may return before that. */
+        @Override
+        public BrokerEvent asLastResort(PartitionRegistration partition) {
+            Set<Integer> others = new TreeSet<>(alsoLost);
+            others.removeIf(
+                    id -> partition.isr().contains(id) || partition.elr().contains(id));
+            return new Goes(brokerId, others);
         }
 
         @Override

@@ -89,8 +89,6 @@ public record BrokerHeartbeat(
             if (fenced) {
                 sessions.add(new SessionChange.Fenced(brokerId));
             }
-        } else if (next == State.UNFENCED && mayAwaitElections(input)) {
-            records.addAll(new PartitionUpdates(input).brokerComes(brokerId).records());
         }
         if (next == State.SHUTTING_DOWN) {
             sessions.add(new SessionChange.ShuttingDown(brokerId));
@@ -99,10 +97,6 @@ public record BrokerHeartbeat(
         Set<Integer> missed =
                 next == State.UNFENCED ? activeUnreached(input.image().nodes()) : Set.of();
         sessions.add(new SessionChange.Missed(brokerId, missed, reach.answering()));
-        if (records.isEmpty()) {
-            // Other records may change the same partitions. The next heartbeat repeats the report.
-            records.addAll(Detours.around(brokerId, missed, input, new PartitionUpdates(input)));
-        }
         Reply reply = new Reply(caughtUp, fenced, next == State.SHUTTING_DOWN, next == State.SHUTDOWN_NOW);
         return new Decision.Accepted<>(records, false, reply, sessions, Optional.empty());
     }
@@ -112,54 +106,31 @@ public record BrokerHeartbeat(
         if (isLight(input)) {
             return List.of();
         }
-        NodesImage nodes = input.image().nodes();
-        BrokerRegistration broker = nodes.broker(brokerId);
+        BrokerRegistration broker = input.image().nodes().broker(brokerId);
         State current = current(broker, input);
-        State next = next(
-                current,
-                metadataOffset >= input.sessions().registeredAt(brokerId).orElseThrow(),
-                input);
-        PartitionUpdates updates = new PartitionUpdates(input, partitions);
-        if (next != current) {
-            return switch (next) {
-                case FENCED, SHUTDOWN_NOW -> updates.brokerGoes(brokerId).records();
-                case UNFENCED -> Fencing.unfence(broker, updates);
-                case SHUTTING_DOWN -> Fencing.shutDown(broker, updates);
-            };
-        }
-        if (next != State.UNFENCED || reportsFailures(input)) {
+        boolean caughtUp =
+                metadataOffset >= input.sessions().registeredAt(brokerId).orElseThrow();
+        State next = next(current, caughtUp, input);
+        if (next == current) {
             return List.of();
         }
-        return mayAwaitElections(input)
-                ? updates.brokerComes(brokerId).records()
-                : Detours.around(brokerId, activeUnreached(nodes), input, updates);
+        PartitionUpdates updates = new PartitionUpdates(input, partitions);
+        return switch (next) {
+            case FENCED, SHUTDOWN_NOW -> updates.brokerGoes(brokerId).records();
+            case SHUTTING_DOWN -> Fencing.shutDown(broker, updates);
+            case UNFENCED -> List.of();
+        };
     }
 
     @Override
     public boolean isLight(DecisionInput input) {
         OptionalLong registeredAt = input.sessions().registeredAt(brokerId);
-        NodesImage nodes = input.image().nodes();
-        BrokerRegistration broker = nodes.broker(brokerId);
+        BrokerRegistration broker = input.image().nodes().broker(brokerId);
         if (registeredAt.isEmpty() || broker == null || broker.epoch() != brokerEpoch) {
             return true;
         }
         State current = current(broker, input);
-        return next(current, metadataOffset >= registeredAt.getAsLong(), input) == current
-                && !reportsFailures(input)
-                && !(current == State.UNFENCED && mayAwaitElections(input))
-                && !(input.sessions().isDetourDue(brokerId) && Detours.isDue(brokerId, activeUnreached(nodes), input));
-    }
-
-    /**
-     * Tells if partitions without a leader may wait for this broker, although it is unfenced. That is so if the broker is
-     * back after it has lost partitions and before its fence, and between the steps that unfence it. A new controller
-     * cannot rule out either case.
-     */
-    private boolean mayAwaitElections(DecisionInput input) {
-        SessionView sessions = input.sessions();
-        return input.image().topics().counts().leaderless() > 0
-                && !(sessions.wasHeardUnfenced(brokerId) && sessions.isValid(brokerId, brokerEpoch, input.nowMs()))
-                && !reportsFailures(input);
+        return next(current, metadataOffset >= registeredAt.getAsLong(), input) == current && !reportsFailures(input);
     }
 
     /** Leaves out brokers that have stopped or restarted since the sender has tried them. */
@@ -223,7 +194,7 @@ public record BrokerHeartbeat(
         return switch (next) {
             case FENCED -> Fencing.fence(broker, input);
             case SHUTDOWN_NOW -> Fencing.stop(broker, input);
-            case UNFENCED -> Fencing.unfence(broker, new PartitionUpdates(input));
+            case UNFENCED -> Fencing.unfence(broker, input);
             case SHUTTING_DOWN -> Fencing.shutDown(broker, new PartitionUpdates(input));
         };
     }

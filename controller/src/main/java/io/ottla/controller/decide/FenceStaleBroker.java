@@ -10,8 +10,8 @@ import java.util.TreeSet;
 /**
  * Controller command: fences a broker whose session has expired. The reply tells if it was fenced by this command.
  *
- * @param alsoLost the brokers whose sessions have expired as well. None of them gets a partition of this broker. Each
- *     is fenced by a command of its own, so that the controller can serve others in between
+ * @param alsoLost the brokers whose sessions have expired as well. They get a partition of this broker only if
+ *     no other can lead it. Each is fenced by a command of its own, so that the controller can serve others in between
  */
 public record FenceStaleBroker(int brokerId, long brokerEpoch, Set<Integer> alsoLost)
         implements BrokerCommand<Boolean> {

@@ -35,10 +35,10 @@ final class Fencing {
     }
 
     /** Unfences the broker, then elects leaders for partitions that have none. */
-    static List<VersionedRecord> unfence(BrokerRegistration broker, PartitionUpdates updates) {
+    static List<VersionedRecord> unfence(BrokerRegistration broker, DecisionInput input) {
         List<VersionedRecord> records = new ArrayList<>();
         records.add(new VersionedRecord(change(broker).fenced(UNFENCE), 0));
-        records.addAll(updates.brokerComes(broker.id()).records());
+        records.addAll(new PartitionUpdates(input).brokerComes(broker.id()).records());
         return records;
     }
 

@@ -65,7 +65,7 @@ public final class PartitionUpdates {
     }
 
     /** Visits the broker's partitions, within the limit. */
-    void forEachOn(int brokerId, TopicsImage.Visitor visitor) {
+    private void forEachOn(int brokerId, TopicsImage.Visitor visitor) {
         TopicsImage topics = image.topics();
         topics.forEach(
                 limit.isPresent() ? limit.get() : topics.index().on(brokerId).all(), visitor);
@@ -99,28 +99,35 @@ public final class PartitionUpdates {
         return image.topics().counts().inSyncOn(brokerId) == 0;
     }
 
+    /** A step leaves an active broker the partitions that no other can lead. {@link BrokerCommand} tells why. */
     private PartitionUpdates after(BrokerEvent event) {
-        IntPredicate active = id -> id == event.brokerId()
-                ? event.mayLead()
-                : !event.removes(id) && image.nodes().isActive(id);
+        boolean keepsLeaders = limit.isPresent() && image.nodes().isActive(event.brokerId());
         forEachOn(event.brokerId(), (topic, id, partition) -> {
             if (event.concerns(partition)) {
-                PartitionChange.Target target = PartitionChange.Target.of(partition);
-                LeaderChoice choice = choice(electionOf(topic), active, partition, target);
-                ReplicaList isr = isrAfter(event, partition);
-                ReplicaList wanted = partition.hasLeader() ? isr : present(isr, choice.acceptable());
-                add(topic, id, target.with(wanted), event.doubted(), choice);
+                Optional<PartitionChangeRecord> record = change(event, topic, id);
+                if (endsLead(record, partition)) {
+                    record = keepsLeaders ? Optional.empty() : change(event.asLastResort(partition), topic, id);
+                }
+                record.ifPresent(changed -> add(topic, id, changed));
             }
         });
         return this;
     }
 
-    /** Without eligible leader replicas, the leader stays if several in-sync replicas go together and none is left. */
-    private ReplicaList isrAfter(BrokerEvent event, PartitionRegistration partition) {
-        ReplicaList left = partition.isr().filter(id -> !event.removes(id));
-        return left.isEmpty() && partition.isr().size() > 1 && !image.features().hasEligibleLeaderReplicas()
-                ? ReplicaList.of(partition.leader())
-                : left;
+    private Optional<PartitionChangeRecord> change(BrokerEvent event, TopicImage topic, int partitionId) {
+        PartitionRegistration partition = topic.partition(partitionId);
+        IntPredicate active = id -> id == event.brokerId()
+                ? event.mayLead()
+                : !event.removes(id) && image.nodes().isActive(id);
+        PartitionChange.Target target = PartitionChange.Target.of(partition);
+        LeaderChoice choice = choice(electionOf(topic), active, partition, target);
+        ReplicaList isr = partition.isr().filter(id -> !event.removes(id));
+        ReplicaList wanted = partition.hasLeader() ? isr : present(isr, choice.acceptable());
+        return change(topic, partitionId, target.with(wanted), event.doubted(), choice);
+    }
+
+    private static boolean endsLead(Optional<PartitionChangeRecord> record, PartitionRegistration partition) {
+        return partition.hasLeader() && record.isPresent() && record.get().leader() == PartitionRegistration.NO_LEADER;
     }
 
     /**
@@ -146,11 +153,7 @@ public final class PartitionUpdates {
     public boolean elect(TopicImage topic, int partitionId, Election election) {
         PartitionRegistration partition = topic.partition(partitionId);
         PartitionChange.Target target = PartitionChange.Target.of(partition);
-        // A partition without a leader may wait for a lost broker that is not fenced yet.
-        boolean skipsOverdue = election == Election.PREFERRED && !partition.hasLeader();
-        IntPredicate active = id ->
-                image.nodes().isActive(id) && !(skipsOverdue && input.sessions().isOverdue(id));
-        LeaderChoice choice = choice(election, active, partition, target);
+        LeaderChoice choice = choice(election, image.nodes()::isActive, partition, target);
         return add(topic, partitionId, target, ReplicaList.EMPTY, choice).isPresent();
     }
 

@@ -14,14 +14,8 @@ public interface SessionView {
     /** Tells if this incarnation of the broker sent a heartbeat within the session timeout, and is not in doubt. */
     boolean isValid(int brokerId, long brokerEpoch, long nowMs);
 
-    /** True if this controller has decided a heartbeat of the broker, and the last one has left it unfenced. */
-    boolean wasHeardUnfenced(int brokerId);
-
     /** True if the broker is in doubt, or has missed heartbeats while those of other brokers have arrived. */
     boolean isOverdue(int brokerId);
-
-    /** False if the broker's partitions were checked for broken links, and neither they nor a link have changed since. */
-    boolean isDetourDue(int brokerId);
 
     /** True if the broker's session began under an earlier controller, and this one has not heard from it. */
     boolean isUnheard(int brokerId);

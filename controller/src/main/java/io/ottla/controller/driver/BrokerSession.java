@@ -22,6 +22,8 @@ final class BrokerSession {
 
     boolean fenced = true;
     Doubt doubt = Doubt.NONE;
+    /** The time of the last report about the port. */
+    long doubtedMs;
     /** The last moment before a broker in doubt is relieved again. */
     long reliefMs;
 
@@ -60,6 +62,7 @@ final class BrokerSession {
 
     void clockWasSet(long byMs) {
         activeSinceMs += byMs;
+        doubtedMs += byMs;
         reliefMs += byMs;
         followedMs += byMs;
         if (heardMs != NEVER) {

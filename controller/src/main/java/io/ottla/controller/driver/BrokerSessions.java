@@ -9,7 +9,6 @@ import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.ImageDelta;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,8 +38,9 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     /** The interval at which a broker in doubt is relieved again, since other replicas may have caught up. */
     private static final long RELIEF_MS = 500;
-    /** Brokers that are lost together have sent their last heartbeats within this time, and are fenced together. */
-    private static final long TOGETHER_MS = 600;
+
+    /** A heartbeat within this time after the report of a closed port may be the last one of the process that ended. */
+    private static final long IN_FLIGHT_MS = 250;
 
     private final int ownId;
     private final ControllerSettings.Sessions settings;
@@ -70,7 +70,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         this.settings = settings;
         this.fetchers = fetchers;
         this.links = new BrokenLinks(settings.timeoutMs());
-        this.detours = new DetourChecks(links.lastingMs());
+        this.detours = new DetourChecks(links);
     }
 
     /**
@@ -129,8 +129,10 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         if (session.fenced) {
             session.activeSinceMs = nowMs;
         }
+        if (session.fenced || session.doubt != Doubt.PORT_CLOSED || nowMs - session.doubtedMs > IN_FLIGHT_MS) {
+            session.doubt = Doubt.NONE;
+        }
         session.fenced = heard.fenced();
-        session.doubt = Doubt.NONE;
         session.isUnheard = false;
         session.isNew = false;
         shortSessions.heard(heard.brokerId(), nowMs);
@@ -204,6 +206,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         BrokerSession session = sessions.get(doubted.brokerId());
         if (session != null) {
             session.doubt = doubted.doubt();
+            session.doubtedMs = nowMs;
             session.reliefMs = nowMs - 1;
         }
     }
@@ -229,12 +232,6 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
-    public boolean wasHeardUnfenced(int brokerId) {
-        BrokerSession session = sessions.get(brokerId);
-        return session != null && !session.isUnheard && !session.fenced;
-    }
-
-    @Override
     public boolean isOverdue(int brokerId) {
         BrokerSession session = sessions.get(brokerId);
         return session != null && isOverdue(brokerId, session);
@@ -255,13 +252,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         }
     }
 
-    @Override
-    public boolean isDetourDue(int brokerId) {
-        return detours.isDue(brokerId);
-    }
-
-    void changed(ImageDelta delta) {
-        detours.changed(delta);
+    DetourChecks detours() {
+        return detours;
     }
 
     /** Notes that a heartbeat of the broker has arrived, and still waits for its decision. */
@@ -353,9 +345,6 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             // The clock may be slightly behind the last heartbeat, because clockWasSet is not told of small changes.
             session.heardMs = Math.min(session.heardMs, nowMs);
         }
-        if (nowMs <= fenceMs()) {
-            return List.of();
-        }
         List<Stale> stale = new ArrayList<>();
         sessions.forEach((id, session) -> {
             if (canExpire(id, session) && nowMs > endMs(id, session)) {
@@ -365,22 +354,15 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         return stale;
     }
 
-    /** The last moment before the next fence: the end of the first session, or of those that end just after it. */
-    private long fenceMs() {
-        long firstMs = Long.MAX_VALUE;
-        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
-            if (canExpire(entry.getKey(), entry.getValue())) {
-                firstMs = Math.min(firstMs, endMs(entry.getKey(), entry.getValue()));
+    /** The ids of the unfenced brokers that are relieved, or whose sessions have expired. */
+    List<Integer> lost(long nowMs) {
+        List<Integer> lost = new ArrayList<>();
+        sessions.forEach((id, session) -> {
+            if (canExpire(id, session) && (session.isRelieved() || nowMs > endMs(id, session))) {
+                lost.add(id);
             }
-        }
-        long togetherMs = Math.min(TOGETHER_MS, settings.timeoutMs() / 10);
-        long lastMs = firstMs;
-        for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
-            long endMs =
-                    canExpire(entry.getKey(), entry.getValue()) ? endMs(entry.getKey(), entry.getValue()) : firstMs;
-            lastMs = endMs - firstMs <= togetherMs ? Math.max(lastMs, endMs) : lastMs;
-        }
-        return lastMs;
+        });
+        return lost;
     }
 
     /** The last moment of a session, unless a heartbeat comes. */
@@ -451,7 +433,6 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         shortSessions.clockWasSet(byMs);
         logs.clockWasSet(byMs);
         links.clockWasSet(byMs);
-        detours.clockWasSet(byMs);
         replaced.clear();
         for (BrokerSession session : sessions.values()) {
             session.clockWasSet(byMs);
@@ -460,9 +441,12 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     /** The earliest time at which a session may expire or a relief is due; {@link Long#MAX_VALUE} when none can. */
     long nextExpiryMs() {
-        long lastMs = fenceMs();
+        long lastMs = Long.MAX_VALUE;
         for (Map.Entry<Integer, BrokerSession> entry : sessions.entrySet()) {
-            lastMs = Math.min(lastMs, reliefMs(entry.getKey(), entry.getValue()));
+            if (canExpire(entry.getKey(), entry.getValue())) {
+                lastMs = Math.min(lastMs, endMs(entry.getKey(), entry.getValue()));
+                lastMs = Math.min(lastMs, reliefMs(entry.getKey(), entry.getValue()));
+            }
         }
         return lastMs == Long.MAX_VALUE ? lastMs : lastMs + 1;
     }

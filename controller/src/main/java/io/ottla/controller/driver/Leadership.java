@@ -4,6 +4,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.AppendNoOp;
 import io.ottla.controller.decide.BrokerCommand;
 import io.ottla.controller.decide.Command;
+import io.ottla.controller.decide.Detours;
 import io.ottla.controller.decide.FenceStaleBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
  *                                              └─► leadership lost: commands refused, images dropped
  * </pre>
  *
- * <p>A turn begins no further command once it has done {@link #WORK_MAX} of work, and the same holds for the fencing
- * of lost brokers. Neither begins while that much work is uncommitted, because each response waits for all earlier
+ * <p>A turn begins no further command once it has done {@link #WORK_MAX} of work, and the same holds for lost brokers
+ * and broken links. Neither begins while that much work is uncommitted, because each response waits for all earlier
  * commits. Light commands, such as most heartbeats, never wait for a later turn.
  */
 final class Leadership {
@@ -45,11 +46,13 @@ final class Leadership {
     private final int epoch;
     private final MetadataMachine machine;
     private final BrokerSessions sessions;
+    private final DetourChecks detours;
     private final long noOpIntervalMs;
     private final List<PeriodicCommand<?>> periodic;
     private final LogElections logElections;
     private final Deque<Burst> uncommitted = new ArrayDeque<>();
     private final Backlog backlog = new Backlog();
+    private final LeadsFirst leadsFirst = new LeadsFirst();
     /** The fence or relief that has begun, and has steps left. */
     private Optional<PendingCommand<?>> loss = Optional.empty();
 
@@ -77,6 +80,7 @@ final class Leadership {
         this.epoch = epoch;
         this.machine = machine;
         this.sessions = sessions;
+        this.detours = sessions.detours();
         this.newest = committed;
         this.noOpIntervalMs = noOpIntervalMs;
         this.periodic = periodic;
@@ -166,7 +170,9 @@ final class Leadership {
     /** Fences brokers that are silent, runs periodic commands and elections, and appends a record to a log that is idle. */
     void runTimers(long nowMs) {
         if (uncommittedWork < WORK_MAX) {
-            handleLosses(nowMs);
+            long spent = openWork;
+            handleLosses(spent, nowMs);
+            checkDetours(spent, nowMs);
         }
         for (PeriodicCommand<?> command : periodic) {
             if (command.takeDue(nowMs)) {
@@ -183,9 +189,9 @@ final class Leadership {
     }
 
     /** Fences and relieves brokers, as far as the work of one turn allows. The rest stays due. */
-    private void handleLosses(long nowMs) {
-        long spent = openWork;
+    private void handleLosses(long spent, long nowMs) {
         sessions.passOverOverdue();
+        passOnLeads(spent, nowMs);
         while (mayWork(spent)) {
             loss = loss.isPresent() ? loss : takeLoss(nowMs);
             if (loss.isEmpty()) {
@@ -194,6 +200,28 @@ final class Leadership {
             if (advance(loss.get(), nowMs)) {
                 loss = Optional.empty();
             }
+        }
+    }
+
+    private void passOnLeads(long spent, long nowMs) {
+        List<Integer> lost = sessions.lost(nowMs);
+        while (mayWork(spent)) {
+            Optional<BrokerCommand.Step> step = leadsFirst.take(lost, machine.image(), WORK_MAX);
+            if (step.isEmpty()) {
+                return;
+            }
+            long before = openWork;
+            execute(step.get(), nowMs);
+            // The search for the leads is work too, but far less than a record for each partition.
+            openWork = Math.max(openWork, before + WORK_MAX / 4);
+        }
+    }
+
+    private void checkDetours(long spent, long nowMs) {
+        while (mayWork(spent) && detours.isDue()) {
+            Detours check = detours.take(machine.image().topics(), WORK_MAX);
+            openWork += check.partitions().size();
+            execute(check, nowMs);
         }
     }
 
@@ -222,7 +250,8 @@ final class Leadership {
     long nextDeadlineMs() {
         long nextMs = nextNoOpMs();
         if (uncommittedWork < WORK_MAX) {
-            nextMs = hasBacklog() || loss.isPresent() ? 0 : Math.min(nextMs, sessions.nextExpiryMs());
+            boolean hasWork = hasBacklog() || loss.isPresent() || detours.isDue();
+            nextMs = hasWork ? 0 : Math.min(nextMs, sessions.nextExpiryMs());
         }
         for (PeriodicCommand<?> command : periodic) {
             nextMs = Math.min(nextMs, command.nextMs());
@@ -244,7 +273,7 @@ final class Leadership {
         }
         Optional<ImageDelta> delta = hasRecords ? Optional.of(machine.builder().takeDelta(newest)) : Optional.empty();
         uncommitted.add(new Burst(endOffset, image, delta, open, machine.lastAppendMs(), openWork));
-        delta.ifPresent(sessions::changed);
+        delta.ifPresent(changes -> detours.changed(changes, image.topics()));
         uncommittedWork += openWork;
         openWork = 0;
         uncommittedCommands += open.size();

@@ -8,6 +8,7 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.SortedPartitions;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
@@ -41,16 +42,18 @@ final class PendingCommand<R> {
     }
 
     /**
-     * Takes the next step, with up to {@code max} partitions. Empty if the command itself is due. A cluster's only broker
-     * needs no steps, since no other broker waits.
+     * Takes the next step, with up to {@code max} partitions. Empty if the command itself is due, as when few partitions
+     * are left to change. A cluster's only broker needs no steps, since no other broker waits.
      */
     Optional<BrokerCommand.Step> takeStep(ClusterImage image, int max) {
         if (!(command instanceof BrokerCommand<?> ofBroker)
                 || image.nodes().brokers().size() < 2) {
             return Optional.empty();
         }
-        SortedPartitions all = image.topics().index().on(ofBroker.brokerId());
-        List<TopicPartition> next = all.size() > max ? all.after(steppedTo, max) : List.of();
+        TopicsImage topics = image.topics();
+        List<TopicPartition> next = topics.counts().inSyncOn(ofBroker.brokerId()) > max
+                ? topics.index().on(ofBroker.brokerId()).after(steppedTo, max)
+                : List.of();
         if (next.isEmpty()) {
             return Optional.empty();
         }

@@ -29,33 +29,34 @@ final class BrokersLostTogetherTest {
     }
 
     @Test
-    void bothLeaveInOneRecordAndStayEligible() {
+    void bothLeaveInOneRecord() {
         FenceStaleBroker fence = lose(DecidingCluster.latest());
         cluster.accept(fence);
 
         assertThat(partition("t").isr().toList()).containsExactly(3);
         assertThat(partition("t").partitionEpoch()).isOne();
-        assertThat(partition("u").hasLeader()).isFalse();
-        assertThat(partition("u").elr().toList()).containsExactly(1, 2);
     }
 
     @Test
-    void withoutEligibleReplicasOnlyTheLeaderStaysInSync() {
-        FenceStaleBroker fence = lose(DecidingCluster.withoutElr());
-        cluster.accept(fence);
-
-        assertThat(partition("u").hasLeader()).isFalse();
-        assertThat(partition("u").isr().toList()).containsExactly(1);
-    }
-
-    @Test
-    void aBrokerThatReturnsBeforeItsFenceLeadsWhatWaitsForIt() {
+    void aLostBrokerLeadsUntilItsOwnFenceIfNoOtherCan() {
         FenceStaleBroker fence = lose(DecidingCluster.latest());
         cluster.accept(fence);
 
-        cluster.accept(cluster.heartbeat(2, false, false));
-
         assertThat(partition("u").leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aLostBrokerThatLacksRecordsWinsNoUncleanElection() {
+        cluster = DecidingCluster.latest().withBrokers(1, 2, 3).withTopic("u", List.of(List.of(1, 2)));
+        cluster.setTopicConfig("u", "unclean.leader.election.enable", "true");
+        cluster.accept(cluster.heartbeat(2, true, false));
+        cluster.unfence(2);
+        cluster.sessions().expire(1);
+        cluster.sessions().expire(2);
+
+        cluster.accept(new FenceStaleBroker(1, cluster.image().nodes().broker(1).epoch(), Set.of(1, 2)));
+
+        assertThat(partition("u").hasLeader()).isFalse();
     }
 
     @Test

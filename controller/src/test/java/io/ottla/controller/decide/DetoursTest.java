@@ -20,13 +20,11 @@ class DetoursTest {
             .withTopic(OF_THREE, List.of(List.of(1, 2, 3)))
             .withTopic(OF_TWO, List.of(List.of(1, 2)));
 
-    /** Sends the heartbeat twice, since a report counts from the next one on. */
     private void misses(int sender, int... ids) {
         Map<Integer, Long> epochs = new TreeMap<>();
         for (int id : ids) {
             epochs.put(id, cluster.image().nodes().broker(id).epoch());
         }
-        report(sender, epochs);
         report(sender, epochs);
     }
 
@@ -41,6 +39,8 @@ class DetoursTest {
                 List.of(),
                 Optional.empty(),
                 new Reach(epochs, Set.of())));
+        cluster.accept(
+                new Detours(sender, cluster.image().topics().index().on(sender).all()));
     }
 
     private PartitionRegistration partition(String topic) {

@@ -74,18 +74,8 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
-    public boolean wasHeardUnfenced(int brokerId) {
-        return !inherited.contains(brokerId) && metadataOffsets.containsKey(brokerId);
-    }
-
-    @Override
     public boolean isOverdue(int brokerId) {
         return !validEpochs.containsKey(brokerId);
-    }
-
-    @Override
-    public boolean isDetourDue(int brokerId) {
-        return true;
     }
 
     public void noteFetchOf(int nodeId) {

@@ -116,6 +116,7 @@ final class LightBroker {
     private RegisterBroker registration() {
         SortedMap<String, FeatureRange> features = new TreeMap<>(FeaturePolicy.CURRENT.supported());
         features.put(BrokerRegistration.SHORT_SESSION_FEATURE, new FeatureRange((short) 0, (short) 1));
+        features.put(BrokerRegistration.ABSENT_LOGS_FEATURE, new FeatureRange((short) 0, (short) 1));
         return new RegisterBroker(
                 id,
                 SlowController.CLUSTER_ID,

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.Pauses;
 import io.ottla.controller.decide.BrokerHeartbeat;
+import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.DoubtBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the expiry of broker sessions. */
@@ -171,6 +176,68 @@ final class SessionsTest {
 
         assertThat(harness.image().nodes().broker(2).fenced()).isFalse();
         assertThat(harness.call(harness.registration(2, OTHER_DIRECTORY))).isGreaterThan(epoch);
+    }
+
+    @Test
+    void theLastHeartbeatOfAnEndedProcessDoesNotDelayItsFence() throws IOException {
+        harness.open();
+        long epoch = startOther();
+
+        harness.submit(new DoubtBroker(2, epoch, Doubt.PORT_CLOSED));
+        harness.call(harness.heartbeat(2, epoch, false));
+
+        assertThat(harness.image().nodes().broker(2).fenced()).isTrue();
+    }
+
+    @Test
+    void aRunningBrokerBehindAClosedPortKeepsItsPartitions() throws IOException {
+        harness.open();
+        long epoch = startOther();
+        harness.call(Harness.topic("t", 1));
+        harness.call(new DoubtBroker(2, epoch, Doubt.PORT_CLOSED));
+
+        harness.nowMs += 500;
+        harness.call(harness.heartbeat(2, epoch, false));
+        harness.nowMs += Harness.SESSION_TIMEOUT_MS;
+        harness.turn();
+
+        assertThat(harness.image().topics().partition("t", 0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aFenceDoesNotWaitForASessionThatEndsSoonAfter() throws IOException {
+        harness.open();
+        startOther();
+        harness.nowMs += 100;
+        harness.call(harness.heartbeat(3, harness.call(harness.registration(3, new Uuid(9, 9))), false));
+
+        harness.nowMs += Harness.SESSION_TIMEOUT_MS - 99;
+        harness.turn();
+
+        assertThat(harness.image().nodes().broker(2).fenced()).isTrue();
+        assertThat(harness.image().nodes().broker(3).fenced()).isFalse();
+    }
+
+    @Test
+    void allLostLeadersAreReplacedBeforeLostFollowersLeave() throws IOException {
+        harness.open();
+        List<DoubtBroker> closed = new ArrayList<>();
+        for (int id = 1; id <= 3; id++) {
+            long epoch = harness.call(harness.registration(id, new Uuid(9, id)));
+            harness.call(harness.heartbeat(id, epoch, false));
+            closed.add(new DoubtBroker(id, epoch, Doubt.PORT_CLOSED));
+        }
+        List<CreateTopics.Assignment> assignments = IntStream.range(0, 2_000)
+                .mapToObj(id -> new CreateTopics.Assignment(id, id < 1_999 ? List.of(1, 2) : List.of(3, 1)))
+                .toList();
+        harness.call(new CreateTopics(
+                List.of(new CreateTopics.NewTopic("t", -1, (short) -1, assignments, Map.of())), false));
+
+        harness.submit(closed.get(1));
+        harness.call(closed.get(2));
+
+        assertThat(harness.image().topics().partition("t", 1_999).leader()).isOne();
+        assertThat(harness.image().topics().counts().inSyncOn(2)).isPositive();
     }
 
     @Test

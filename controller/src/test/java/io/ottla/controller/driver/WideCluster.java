@@ -6,12 +6,8 @@ import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
-import io.ottla.controller.decide.partition.AlterPartition;
-import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
-import io.ottla.controller.image.LeaderRecoveryState;
-import io.ottla.controller.image.TopicImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +21,11 @@ import java.util.function.Consumer;
 
 /**
  * Three whole controllers and many {@link LightBroker}s in three zones, in virtual time. It notes as a fault each
- * election of a controller, each fence of a running broker, and each partition that passes to a lost broker.
+ * election of a controller, each fence of a running broker, and each partition that needlessly passes to a lost broker.
  */
 final class WideCluster {
     private static final int FIRST_BROKER = 102;
-    private static final int TOPIC_PARTITIONS = 10;
+    private static final int TOPIC_PARTITIONS = 5;
     private static final long TICK_MS = 10;
     private static final long WAIT_MAX_MS = 120_000;
 
@@ -40,6 +36,8 @@ final class WideCluster {
 
     final Set<String> faults = new TreeSet<>();
     long leaderChanges;
+    /** The number of changes of partitions. */
+    long changes;
 
     private final List<SlowController> controllers = new ArrayList<>();
     private final Map<Integer, LightBroker> byId = new TreeMap<>();
@@ -80,14 +78,20 @@ final class WideCluster {
             }
         }
         for (ImageDelta.ChangedPartition partition : delta.changedPartitions()) {
+            changes++;
             if (partition.after().leader() != partition.before().leader()) {
                 leaderChanges++;
                 if (partition.after().hasLeader()
-                        && byId.get(partition.after().leader()).isLost()) {
-                    faults.add("a lost broker gets a partition");
+                        && byId.get(partition.after().leader()).isLost()
+                        && !partition.before().isr().filter(this::runs).isEmpty()) {
+                    faults.add("a lost broker gets a partition that a running broker could lead");
                 }
             }
         }
+    }
+
+    private boolean runs(int brokerId) {
+        return byId.get(brokerId).state == LightBroker.State.RUNS;
     }
 
     long nowMs() {
@@ -130,6 +134,11 @@ final class WideCluster {
     void endController() throws IOException {
         active.isUp = false;
         runUntil(() -> active.isUp && image().applied().epoch() == epoch);
+    }
+
+    /** Lets the ended controller go on, as after a long pause. */
+    void resumeController() {
+        controllers.forEach(controller -> controller.isUp = true);
     }
 
     <R> void submit(Command<R> command, Consumer<R> done, Runnable refused) {
@@ -180,38 +189,6 @@ final class WideCluster {
         for (int from = 0; from < commands.size(); from += 10_000) {
             call(commands.subList(from, Math.min(commands.size(), from + 10_000)));
         }
-    }
-
-    /** Lets all leaders propose at once that their active replicas are in sync. */
-    void catchUp() throws IOException {
-        ClusterImage image = image();
-        Map<Integer, List<AlterPartition.Proposal>> byLeader = new TreeMap<>();
-        for (TopicImage topic : image.topics().all()) {
-            topic.partitions().forEach((id, partition) -> {
-                List<AlterPartition.Member> members =
-                        partition.replicas().filter(image.nodes()::isActive).toList().stream()
-                                .map(replica -> new AlterPartition.Member(replica, AlterPartition.Member.ANY_EPOCH))
-                                .toList();
-                if (partition.hasLeader() && members.size() > partition.isr().size()) {
-                    byLeader.computeIfAbsent(partition.leader(), any -> new ArrayList<>())
-                            .add(new AlterPartition.Proposal(
-                                    topic.id(),
-                                    id,
-                                    partition.leaderEpoch(),
-                                    partition.partitionEpoch(),
-                                    members,
-                                    LeaderRecoveryState.RECOVERED,
-                                    List.of()));
-                }
-            });
-        }
-        List<AlterPartition> commands = new ArrayList<>();
-        for (BrokerRegistration leader : image.nodes().allBrokers()) {
-            if (byLeader.containsKey(leader.id())) {
-                commands.add(new AlterPartition(leader.id(), leader.epoch(), byLeader.get(leader.id())));
-            }
-        }
-        call(commands);
     }
 
     void runFor(long durationMs) throws IOException {

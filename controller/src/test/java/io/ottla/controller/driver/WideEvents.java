@@ -18,6 +18,7 @@ final class WideEvents {
     final List<String> faults = new ArrayList<>();
 
     private final WideCluster cluster;
+    private final LightLeaders leaders;
 
     @FunctionalInterface
     private interface Event {
@@ -27,6 +28,7 @@ final class WideEvents {
     /** @param untouched the number of further partitions, on brokers that never stop */
     WideEvents(int brokers, int partitions, int untouched, double recordMs) throws IOException {
         cluster = new WideCluster(brokers, recordMs);
+        leaders = new LightLeaders(cluster);
         cluster.createTopics("untouched-", untouched, cluster.bystanders);
         cluster.runFor(1_000);
         note("topics are created", () -> cluster.createTopics("topic-", partitions, cluster.brokers));
@@ -42,13 +44,22 @@ final class WideEvents {
         ofOneBroker();
         leaveAndReturn("a zone", cluster.zone(1));
         note("a rolling restart reaches a zone", () -> restart(cluster.zone(0)));
+        note("the controller fails over", () -> {
+            cluster.endController();
+            cluster.resumeController();
+            cluster.runFor(3_000);
+        });
         note("the controller ends during the loss of a zone", () -> failOver(cluster.zone(2)));
         note("the zone returns to the new controller", () -> comeBack(cluster.zone(2)));
         note(LINK_BREAKS, () -> {
             breakLink();
-            cluster.runFor(15_000);
+            settle();
         });
         note("the link stays broken", () -> cluster.runFor(5_000));
+        note("a topic is created across the broken link", () -> {
+            cluster.createTopics("late-", 10, cluster.bystanders);
+            settle();
+        });
         note(
                 "topics are deleted",
                 () -> cluster.call(cluster.image().topics().byName().keySet().stream()
@@ -76,11 +87,13 @@ final class WideEvents {
         note(name + " ends", () -> {
             some.forEach(LightBroker::end);
             cluster.runUntil(() -> cluster.areFenced(some));
+            leaders.updateNotes();
         });
         note(name + " starts again", () -> comeBack(some));
         note(name + " is cut off", () -> {
             some.forEach(broker -> broker.state = LightBroker.State.CUT_OFF);
             cluster.runUntil(() -> cluster.areFenced(some));
+            leaders.updateNotes();
         });
         note(name + " is reached again", () -> comeBack(some));
     }
@@ -89,7 +102,7 @@ final class WideEvents {
     private void comeBack(List<LightBroker> some) throws IOException {
         some.forEach(LightBroker::comeBack);
         cluster.runUntil(() -> cluster.areActive(some));
-        cluster.catchUp();
+        leaders.catchUp();
         cluster.runFor(6_000);
     }
 
@@ -106,6 +119,15 @@ final class WideEvents {
         cluster.runUntil(() -> cluster.leaderChanges > before);
         cluster.endController();
         cluster.runUntil(() -> cluster.areFenced(zone));
+    }
+
+    /** Waits until no partition has changed for a while. */
+    private void settle() throws IOException {
+        long before;
+        do {
+            before = cluster.changes;
+            cluster.runFor(6_000);
+        } while (cluster.changes > before);
     }
 
     private void breakLink() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,19 @@ final class WidthTest {
 
         assertThat(events.faults).isEmpty();
         assertThat(events.turnRecordsMax()).isLessThan(3_000);
+    }
+
+    /** Creates and deletes 10,000 topics. */
+    @Test
+    @Tag("long")
+    void workGrowsNoFasterThanALargeCluster() throws IOException {
+        compareWidths(90, 50_000);
+    }
+
+    @Test
+    @Tag("long")
+    void manyPartitionsOfOtherBrokersAddNoWork() throws IOException {
+        compareUntouched(100_000);
     }
 
     private static void compareWidths(int brokers, int partitions) throws IOException {

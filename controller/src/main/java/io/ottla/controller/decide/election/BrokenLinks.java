@@ -33,11 +33,6 @@ public final class BrokenLinks {
         this.suspectMs = 3 * sessionMs;
     }
 
-    /** The time after which a broken link {@linkplain #isLasting lasts}. */
-    public long lastingMs() {
-        return lastingMs;
-    }
-
     /** Notes a heartbeat of the broker {@code from}, which cannot reach these brokers. */
     public void report(int from, Set<Integer> unreached, long nowMs) {
         unreached.forEach(to -> links.computeIfAbsent(to, any -> new TreeMap<>()));
@@ -74,7 +69,7 @@ public final class BrokenLinks {
     }
 
     /** True if the link has been broken for so long that other brokers with the same trouble have reported it too. */
-    boolean isLasting(int from, int to, long nowMs) {
+    public boolean isLasting(int from, int to, long nowMs) {
         return isBroken(from, to) && nowMs - inbound(to).get(from).sinceMs() >= lastingMs;
     }
 
