@@ -12,12 +12,16 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.DeleteTopicsRequest;
+import io.ottla.wire.message.DeleteTopicsResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Three processes that are only controllers, each with a heap of 1 GB, and their {@link StandIn}s. */
 final class StandInCluster implements AutoCloseable {
@@ -25,6 +29,7 @@ final class StandInCluster implements AutoCloseable {
     private static final String CLUSTER_ID = "d2lkZS1jbHVzdGVyLWlkMA";
     private static final int FIRST_BROKER = 102;
     private static final int CREATE_TOPICS_VERSION = 7;
+    private static final int DELETE_TOPICS_VERSION = 5;
     private static final int TOPIC_PARTITIONS = 50;
     private static final int TOPICS_AT_ONCE = 20;
 
@@ -88,6 +93,21 @@ final class StandInCluster implements AutoCloseable {
                 throw new IOException("cannot create " + result.name() + ": " + ErrorCode.forCode(result.errorCode())
                         + ", " + result.errorMessage());
             }
+        }
+    }
+
+    /** Deletes the topics of so many partitions in one request. Returns the error codes in the response. */
+    Set<ErrorCode> deleteTopics(int partitions) throws IOException {
+        List<String> names = IntStream.range(0, partitions / TOPIC_PARTITIONS)
+                .mapToObj(topic -> "topic-" + topic)
+                .toList();
+        DeleteTopicsRequest request =
+                new DeleteTopicsRequest().topicNames(names).timeoutMs(60_000);
+        try (ControllerCalls calls = new ControllerCalls()) {
+            var body = calls.ask(log.activePort(), ApiKey.DELETE_TOPICS, DELETE_TOPICS_VERSION, request);
+            return DeleteTopicsResponse.read(body, DELETE_TOPICS_VERSION).responses().stream()
+                    .map(result -> ErrorCode.forCode(result.errorCode()))
+                    .collect(Collectors.toSet());
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.bench.wide;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +28,15 @@ public final class Wide implements Callable<Integer> {
         /** All brokers of a zone end at once. */
         ZONE,
         /** The brokers of two zones report that they cannot reach each other. Kafka ignores that. */
-        LINK
+        LINK,
+        /** One request deletes all topics. */
+        DELETE
     }
 
     @Option(names = "--target", split = ",", description = "ottla, or ottla,reference")
     private List<TargetKind> targets = List.of(TargetKind.OTTLA);
 
-    @Option(names = "--cases", split = ",", description = "zone, link, or both by default")
+    @Option(names = "--cases", split = ",", description = "zone, link or delete; all by default")
     private List<Case> cases = List.of(Case.values());
 
     @Option(names = "--partitions", split = ",", description = "with three replicas each; 100000 by default")
@@ -82,7 +85,11 @@ public final class Wide implements Callable<Integer> {
             Set<Integer> ending = chosen == Case.ZONE
                     ? cluster.zone(0).stream().map(StandIn::id).collect(Collectors.toSet())
                     : Set.of();
-            String result = chosen == Case.ZONE ? endZone(cluster, ending) : breakLink(cluster);
+            String result = switch (chosen) {
+                case ZONE -> endZone(cluster, ending);
+                case LINK -> breakLink(cluster);
+                case DELETE -> deleteTopics(cluster, partitions);
+            };
             int elections = cluster.log().epoch() - epoch;
             long fenced = cluster.log().everFenced().stream()
                     .filter(id -> !ending.contains(id))
@@ -130,6 +137,14 @@ public final class Wide implements Callable<Integer> {
         long firstMs = cpuOfPause(cluster);
         return "the active controller's CPU time in %d s: idle %,d ms, at first %,d ms, then %,d ms"
                 .formatted(seconds, idleMs, firstMs, cpuOfPause(cluster));
+    }
+
+    private String deleteTopics(StandInCluster cluster, int partitions) throws IOException, InterruptedException {
+        long startNs = System.nanoTime();
+        Set<ErrorCode> results = cluster.deleteTopics(partitions);
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        pause();
+        return "the response comes after %,d ms, with the errors %s".formatted(tookMs, results);
     }
 
     private long cpuOfPause(StandInCluster cluster) throws InterruptedException {
