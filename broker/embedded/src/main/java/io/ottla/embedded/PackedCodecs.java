@@ -28,7 +28,7 @@ public final class PackedCodecs implements SpareLibraries {
         return Optional.of(new CodecLoader(artifact, jar.toUri().toURL()));
     }
 
-    /** Defines the codecs again, since those of its parent cannot see the jar. */
+    /** Defines the codecs again, since those of its parent cannot see the jar. Their interfaces stay the parent's. */
     private static final class CodecLoader extends URLClassLoader {
         CodecLoader(String name, URL jar) {
             super(name, new URL[] {jar}, Codec.class.getClassLoader());
@@ -36,7 +36,7 @@ public final class PackedCodecs implements SpareLibraries {
 
         @Override
         protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith(Codec.class.getPackageName()) || name.equals(Codec.class.getName())) {
+            if (!name.startsWith(Codec.class.getPackageName()) || name.startsWith(Codec.class.getName())) {
                 return super.loadClass(name, resolve);
             }
             Class<?> loaded = findLoadedClass(name);

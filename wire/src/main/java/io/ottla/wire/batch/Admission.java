@@ -11,8 +11,9 @@ public sealed interface Admission {
      *
      * @param repacked whether the records were copied into a new batch, for example to compress them
      * @param corrected whether the producer had written wrong offsets, or a wrong largest timestamp
+     * @param unpackedBytes the size to which the check has unpacked the records; 0 if it has not
      */
-    record Admitted(RecordBatch batch, boolean repacked, boolean corrected) implements Admission {}
+    record Admitted(RecordBatch batch, boolean repacked, boolean corrected, int unpackedBytes) implements Admission {}
 
     /**
      * The batch is refused.

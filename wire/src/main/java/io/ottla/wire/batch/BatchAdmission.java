@@ -137,7 +137,7 @@ public final class BatchAdmission {
                     "the batch states " + batch.recordCount() + " records, more than its bytes can unpack to");
         }
         stampTimestamp(batch, rules, batch.maxTimestamp());
-        return new Admission.Admitted(batch, false, false);
+        return new Admission.Admitted(batch, false, false, 0);
     }
 
     /** Checks the records one by one. */
@@ -175,7 +175,8 @@ public final class BatchAdmission {
         }
         long statedTimestamp = batch.maxTimestamp();
         stampTimestamp(batch, rules, inspection.maxTimestamp());
-        return new Admission.Admitted(batch, false, batch.maxTimestamp() != statedTimestamp);
+        return new Admission.Admitted(
+                batch, false, batch.maxTimestamp() != statedTimestamp, inspection.unpackedBytes());
     }
 
     private static boolean isAskedToUnpack(RecordBatch batch, Compression source, BatchRules rules) {
@@ -260,7 +261,7 @@ public final class BatchAdmission {
         if (repacked.sizeInBytes() > rules.batchBytesMax()) {
             return tooLarge(repacked, rules);
         }
-        return new Admission.Admitted(repacked, true, !inspection.offsetsInOrder());
+        return new Admission.Admitted(repacked, true, !inspection.offsetsInOrder(), unpackedBytes);
     }
 
     private static boolean hasConsistentProducer(RecordBatch batch) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Reads the records of a batch as bytes, one after the other. Uncompressed records are read in place. Compressed ones
- * are unpacked piece by piece. So a record that claims a false size does not take much memory. Returned buffers are
- * never overwritten. For use by one thread.
+ * are unpacked piece by piece, unless the caller has unpacked them. So a record that claims a false size does not take
+ * much memory. This class never overwrites a returned buffer. For use by one thread.
  */
 final class RecordInput implements AutoCloseable {
     private static final int PIECE_SIZE = 16 * 1024;
@@ -21,8 +21,10 @@ final class RecordInput implements AutoCloseable {
     /** The size of the largest possible array, approximately. */
     private static final int LARGEST_WINDOW = Integer.MAX_VALUE - 16;
 
-    /** The compressed records; null for an uncompressed batch. */
+    /** The compressed records; null if the window has all records. */
     private final InputStream packed;
+
+    private final boolean isCompressed;
 
     private final int unpackedBytesMax;
     private final int recordBytesMax;
@@ -46,7 +48,8 @@ final class RecordInput implements AutoCloseable {
     RecordInput(RecordBatch batch, int unpackedBytesMax, int recordBytesMax) throws UnpackException {
         this.recordBytesMax = recordBytesMax;
         this.unpackedBytesMax = Math.min(unpackedBytesMax, LARGEST_WINDOW - 1);
-        if (batch.isCompressed()) {
+        this.isCompressed = batch.isCompressed();
+        if (isCompressed) {
             this.packed = open(batch.compressionId(), batch.records());
             this.window = ByteBuffer.allocate(PIECE_SIZE).limit(0);
         } else {
@@ -55,10 +58,21 @@ final class RecordInput implements AutoCloseable {
         }
     }
 
+    /** Reads the records of a compressed batch that are unpacked already. */
+    RecordInput(ByteBuffer unpacked, int recordBytesMax) {
+        this.recordBytesMax = recordBytesMax;
+        this.unpackedBytesMax = unpacked.remaining();
+        this.unpackedBytes = unpacked.remaining();
+        this.isCompressed = true;
+        this.packed = null;
+        this.window = unpacked;
+    }
+
     /** Opens the compressed messages in a message of magic 0 or 1, the formats before record batches. */
     RecordInput(int compressionId, ByteBuffer packed, int unpackedBytesMax) throws UnpackException {
         this.recordBytesMax = BatchRules.ANY_RECORD_BYTES;
         this.unpackedBytesMax = Math.min(unpackedBytesMax, LARGEST_WINDOW - 1);
+        this.isCompressed = true;
         this.packed = open(compressionId, packed);
         this.window = ByteBuffer.allocate(PIECE_SIZE).limit(0);
     }
@@ -94,7 +108,7 @@ final class RecordInput implements AutoCloseable {
      */
     void nextWithin(RecordFrame frame, int keptBytesMax) throws UnpackException {
         int size = readRecordSize();
-        if (packed != null && size > keptBytesMax) {
+        if (isCompressed && size > keptBytesMax) {
             throw new UnpackedSizeException(keptBytesMax);
         }
         next(frame, size);
@@ -103,7 +117,7 @@ final class RecordInput implements AutoCloseable {
     /** Reads the size with which a record begins. */
     int readRecordSize() throws UnpackException {
         int size = readVarint();
-        if (packed != null && size > recordBytesMax) {
+        if (isCompressed && size > recordBytesMax) {
             throw new MalformedMessage("a record unpacks to " + size + " bytes; the limit is " + recordBytesMax);
         }
         return size;

@@ -2,12 +2,13 @@ package io.ottla.wire.batch;
 
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Checks the structure, key and timestamp of each record in a batch. Also checks the number of records. Allocates
- * nothing for a valid record that is not compressed. An instance serves one batch, and used by one thread. Call
+ * nothing for a valid record that is uncompressed or in an {@link UnpackSpace}. An instance serves one batch and thread. Call
  * {@link #run} first. The other methods return what it has found.
  */
 final class RecordInspection {
@@ -32,8 +33,8 @@ final class RecordInspection {
 
     /** Checks all records. Returns the reason for refusing the batch, or null. */
     Admission.Refused run() {
-        try (RecordInput bytes = new RecordInput(
-                batch, rules.unpacking().bytesMax(), rules.unpacking().recordBytesMax())) {
+        try (UnpackSpace space = batch.isCompressed() && batch.buffer().isDirect() ? UnpackSpace.take() : null;
+                RecordInput bytes = open(space)) {
             inspectAll(bytes);
         } catch (UnpackedSizeException e) {
             return new Admission.Refused(ErrorCode.MESSAGE_TOO_LARGE, e.getMessage());
@@ -45,6 +46,14 @@ final class RecordInspection {
         }
         ErrorCode error = timestampFault ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_RECORD;
         return new Admission.Refused(error, "the topic does not accept some records of the batch", List.copyOf(faults));
+    }
+
+    private RecordInput open(UnpackSpace space) throws UnpackException {
+        BatchRules.Unpacking limits = rules.unpacking();
+        ByteBuffer unpacked = space == null ? null : space.unpack(batch, limits.bytesMax());
+        return unpacked == null
+                ? new RecordInput(batch, limits.bytesMax(), limits.recordBytesMax())
+                : new RecordInput(unpacked, limits.recordBytesMax());
     }
 
     /** The largest timestamp of the records. */

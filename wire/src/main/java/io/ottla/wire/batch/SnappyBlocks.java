@@ -20,16 +20,16 @@ public final class SnappyBlocks {
         if (batch.compressionId() != Compression.SNAPPY.id()) {
             return 0;
         }
-        ByteBuffer rest = batch.records().slice();
+        ByteBuffer rest = batch.records();
         if (!isAtHeader(rest)) {
-            return unpackedSize(rest);
+            return unpackedSize(rest, rest.remaining());
         }
         long largest = 0;
         while (rest.remaining() > Integer.BYTES) {
             int size = HEADER_SIZE;
             if (!isAtHeader(rest)) {
                 size = Math.clamp(rest.getInt(), 0, rest.remaining());
-                largest = Math.max(largest, unpackedSize(rest.slice(rest.position(), size)));
+                largest = Math.max(largest, unpackedSize(rest, size));
             }
             rest.position(rest.position() + size);
         }
@@ -40,15 +40,16 @@ public final class SnappyBlocks {
         return bytes.remaining() >= HEADER_SIZE && bytes.getLong(bytes.position()) == MAGIC;
     }
 
-    /** The size with which a block begins, but no more than its bytes can unpack to. */
-    private static long unpackedSize(ByteBuffer block) {
+    /** The size with which the next block begins, but no more than its bytes can unpack to. */
+    private static long unpackedSize(ByteBuffer rest, int blockBytes) {
         long size = 0;
-        for (int i = 0; i < Math.min(SIZE_FIELD_MAX, block.limit()); i++) {
-            size |= (block.get(i) & 0x7FL) << (7 * i);
-            if (block.get(i) >= 0) {
+        for (int i = 0; i < Math.min(SIZE_FIELD_MAX, blockBytes); i++) {
+            byte group = rest.get(rest.position() + i);
+            size |= (group & 0x7FL) << (7 * i);
+            if (group >= 0) {
                 break;
             }
         }
-        return Math.min(size, (long) block.limit() * Compression.SNAPPY.growthMax());
+        return Math.min(size, (long) blockBytes * Compression.SNAPPY.growthMax());
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -20,8 +21,10 @@ import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
 import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xerial.snappy.Snappy;
 
@@ -63,6 +66,10 @@ class CompressionFormsTest {
         forms.add(form("false size in a chunk", Compression.SNAPPY, snappyHeader, hex("00000006808080200001")));
         forms.add(form("false size without framing", Compression.SNAPPY, hex("808080200001")));
         forms.add(form("content size", Compression.ZSTD, Zstd.compress(RECORDS)));
+        forms.add(oneRawBlockOfZstd("sound block", "a0", 100_000));
+        forms.add(oneRawBlockOfZstd("block above 128 KiB", "a0", 200_000));
+        forms.add(oneRawBlockOfZstd("window of 1 GiB", "80a0", 100_000));
+        forms.add(oneRawBlockOfZstd("block above its window of 64 KiB", "8030", 100_000));
         for (Bits option : List.of(Bits.CONTENT_CHECKSUM, Bits.BLOCK_CHECKSUM, Bits.CONTENT_SIZE)) {
             forms.add(form("blocks of 4 MB, " + option, Compression.LZ4, lz4(option)));
         }
@@ -75,6 +82,39 @@ class CompressionFormsTest {
         assertThat(form.decide(RULES) instanceof Admission.Admitted)
                 .as(form.name())
                 .isEqualTo(isReadByJava(form.batch()));
+        assertThat(new Form(form.name(), ReferenceBatches.direct(form.batch())).decide(RULES))
+                .as("%s, in direct memory", form.name())
+                .hasSameClassAs(form.decide(RULES));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONTENT_CHECKSUM", "BLOCK_CHECKSUM", "CONTENT_SIZE"})
+    void eachByteOfAnLz4FrameWithAnOptionIsCheckedAsInAStream(Bits option) throws IOException {
+        byte[] sound = lz4(option);
+        assertThat(isUnpackedAtOnce(form("sound", Compression.LZ4, sound))).isTrue();
+        for (int position = 0; position < sound.length; position++) {
+            byte[] damaged = sound.clone();
+            damaged[position] ^= 1;
+            Form form = form("damaged at " + position, Compression.LZ4, damaged);
+            assertThat(new Form(form.name(), ReferenceBatches.direct(form.batch())).decide(RULES))
+                    .as(form.name())
+                    .hasSameClassAs(form.decide(RULES));
+        }
+    }
+
+    @Test
+    void theFormsOfLibrdkafkaAreUnpackedAtOnce() throws IOException {
+        assertThat(isUnpackedAtOnce(form("no framing", Compression.SNAPPY, Snappy.compress(RECORDS))))
+                .isTrue();
+        assertThat(isUnpackedAtOnce(form("content size", Compression.ZSTD, Zstd.compress(RECORDS))))
+                .isTrue();
+    }
+
+    private static boolean isUnpackedAtOnce(Form form) {
+        try (UnpackSpace space = UnpackSpace.take()) {
+            RecordBatch batch = RecordBatch.at(ReferenceBatches.direct(form.batch()), 0);
+            return ByteBuffer.wrap(RECORDS).equals(space.unpack(batch, RECORDS.length));
+        }
     }
 
     @ParameterizedTest
@@ -101,6 +141,17 @@ class CompressionFormsTest {
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(blockBytes);
         assertThat(admission instanceof Admission.Refused refused ? refused.error() : ErrorCode.NONE)
                 .isEqualTo(when == Unpack.ALWAYS ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.NONE);
+    }
+
+    /** @param descriptors the bytes between the frame's magic and its content size, in hex */
+    private static Form oneRawBlockOfZstd(String name, String descriptors, int valueBytes) {
+        ByteBuffer batch =
+                new BatchBuilder().append(NOW, null, new byte[valueBytes]).build();
+        byte[] records = ReferenceBatches.bytes(RecordBatch.at(batch, 0).records());
+        ByteBuffer sizes = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
+        // The header of the last block has three bytes.
+        sizes.putInt(records.length).putInt(records.length << 3 | 1);
+        return form(name, Compression.ZSTD, hex("28b52ffd" + descriptors), Arrays.copyOf(sizes.array(), 7), records);
     }
 
     private static boolean isReadByJava(ByteBuffer batch) {

@@ -73,7 +73,11 @@ class DamagedCompressionTest {
     private static Optional<String> difference(ByteBuffer bytes, BatchRules rules) {
         ReferenceValidator.Outcome kafka =
                 ReferenceValidator.validate(ByteBuffer.wrap(ReferenceBatches.bytes(bytes)), VERSION, rules, NOW);
-        Admission ottla = BatchAdmission.decide(bytes, VERSION, rules, NOW);
+        return difference(kafka, BatchAdmission.decide(ReferenceBatches.direct(bytes), VERSION, rules, NOW))
+                .or(() -> difference(kafka, BatchAdmission.decide(bytes, VERSION, rules, NOW)));
+    }
+
+    private static Optional<String> difference(ReferenceValidator.Outcome kafka, Admission ottla) {
         boolean isRight = switch (ottla) {
             case Admission.Admitted admitted -> kafka.error() == ErrorCode.NONE;
             case Admission.Refused refused ->

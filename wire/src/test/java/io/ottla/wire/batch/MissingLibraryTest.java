@@ -137,7 +137,9 @@ class MissingLibraryTest {
                     new BatchRules.Timestamps(TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE),
                     stored.map(compression -> new BatchRules.Packing(compression, compression.defaultLevel())),
                     new BatchRules.Unpacking(LARGE, LARGE, BatchRules.ANY_RECORD_BYTES, when));
-            return BatchAdmission.decide(batch, PRODUCE_VERSION, rules, NOW) instanceof Admission.Refused refused
+            ByteBuffer direct =
+                    ByteBuffer.allocateDirect(batch.remaining()).put(batch).flip();
+            return BatchAdmission.decide(direct, PRODUCE_VERSION, rules, NOW) instanceof Admission.Refused refused
                     ? refused.error() + " " + refused.reason()
                     : "admitted";
         }

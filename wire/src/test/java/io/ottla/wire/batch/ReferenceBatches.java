@@ -90,6 +90,13 @@ final class ReferenceBatches {
         return bytes;
     }
 
+    /** A copy in direct memory, where a broker has the batches of a request. */
+    static ByteBuffer direct(ByteBuffer buffer) {
+        return ByteBuffer.allocateDirect(buffer.remaining())
+                .put(buffer.duplicate())
+                .flip();
+    }
+
     private static ByteBuffer duplicate(ByteBuffer buffer) {
         return buffer == null ? null : buffer.duplicate();
     }

@@ -20,4 +20,25 @@ public interface Codec {
 
     /** Returns a stream that compresses into {@code sink}. Closing it closes {@code sink}. */
     OutputStream pack(OutputStream sink, int level) throws IOException;
+
+    /** Returns a new unpacker, which is meant to serve many batches. */
+    Unpacker unpacker();
+
+    /**
+     * Decompresses the forms that usual producers write, from direct memory into direct memory. It allocates nothing. For
+     * use by one thread at a time.
+     */
+    interface Unpacker {
+        /**
+         * Decompresses the bytes from 0 to the limit of {@code packed} into {@code target}, from 0 to at most its limit.
+         * Both buffers are big-endian and at position 0. Their positions and limits may change.
+         *
+         * @return the unpacked size, if {@link Codec#unpack} returns the same bytes without an error. Otherwise {@link
+         *     #DECLINED}, which may also mean that the form is unusual or that the target is too small
+         * @throws IOException when the bytes are invalid; a library may throw a {@link RuntimeException} instead
+         */
+        int unpack(ByteBuffer packed, ByteBuffer target) throws IOException;
+
+        int DECLINED = -1;
+    }
 }

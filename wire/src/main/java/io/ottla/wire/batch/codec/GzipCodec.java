@@ -12,6 +12,11 @@ public final class GzipCodec implements Codec {
     private static final int BUFFER_SIZE = 8 * 1024;
 
     @Override
+    public Unpacker unpacker() {
+        return new GzipUnpacker();
+    }
+
+    @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
         return new ShallowInput(packed);
     }

@@ -18,7 +18,12 @@ public final class Lz4Codec implements Codec {
     /** The library has a fast compressor, and a thorough one with levels. Kafka's default level selects the fast one. */
     public static final int FAST_LEVEL = 9;
 
-    private static final int FRAME_MAGIC = 0x04_22_4D_18;
+    static final int FRAME_MAGIC = 0x04_22_4D_18;
+
+    @Override
+    public Unpacker unpacker() {
+        return new Lz4Unpacker();
+    }
 
     @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {

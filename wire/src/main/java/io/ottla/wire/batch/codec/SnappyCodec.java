@@ -12,6 +12,11 @@ import org.xerial.snappy.SnappyOutputStream;
  */
 public final class SnappyCodec implements Codec {
     @Override
+    public Unpacker unpacker() {
+        return new SnappyUnpacker();
+    }
+
+    @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
         return new SnappyInput(packed);
     }

@@ -11,6 +11,11 @@ import java.nio.ByteBuffer;
 /** Compresses records with Zstandard (RFC 8878). */
 public final class ZstdCodec implements Codec {
     @Override
+    public Unpacker unpacker() {
+        return ZstdUnpacker.isSupported() ? new ZstdUnpacker() : (packed, target) -> Unpacker.DECLINED;
+    }
+
+    @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
         return new ZstdInputStreamNoFinalizer(new BufferInput(packed), RecyclingBufferPool.INSTANCE);
     }

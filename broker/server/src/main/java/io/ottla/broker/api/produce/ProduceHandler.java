@@ -22,6 +22,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.BatchRules.Unpack;
 import io.ottla.wire.batch.BatchRules.Unpacking;
+import io.ottla.wire.batch.Compression;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.util.ArrayList;
@@ -29,7 +30,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -47,12 +50,6 @@ import java.util.stream.Collectors;
  */
 public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse> {
     /**
-     * The highest number of bytes that an I/O loop unpacks or repacks itself. The loop's other connections wait for
-     * about a millisecond meanwhile.
-     */
-    private static final int QUICK_BYTES = 256 * 1024;
-
-    /**
      * The largest request that an I/O loop parses itself. Parsing skips the records, so large requests are quick too.
      */
     private static final int QUICK_FRAME_BYTES = 4 << 20;
@@ -66,6 +63,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final CompressionCheck check;
     private final Lazy<SchemaAppends> schemaAppends;
     private final SchemaSource schemas;
+    private final Set<Compression> loadedCodecs = ConcurrentHashMap.newKeySet();
     private final BlockHeap blocks = new BlockHeap(Unpacking.REBUILD_FACTOR * TopicSettings.REPACKED_BYTES_MAX);
 
     public ProduceHandler(
@@ -124,7 +122,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 : BatchSample.of(context.connection()).next();
         long trustedMs = partitions.clock().nowMs(context.receivedAtMs());
         var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs, schemas);
-        Optional<ProduceRequestSorter.Sorted> sorted = ProduceRequestSorter.sortQuickly(call, QUICK_BYTES);
+        Optional<ProduceRequestSorter.Sorted> sorted =
+                UnpackForecast.of(context).isQuick(context)
+                        ? ProduceRequestSorter.sort(call, UnpackBudget.ofLoop(loadedCodecs), null)
+                        : Optional.empty();
         if (sorted.isPresent()) {
             appendWhenDecided(call, sorted.get(), responder);
         } else {
@@ -134,7 +135,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     }
 
     private ProduceRequestSorter.Sorted sortSlowly(ProduceRequestSorter.Call call, SchemaValidation validation) {
-        return blocks.withRoomFor(call.request(), () -> ProduceRequestSorter.sort(call, validation));
+        UnpackBudget budget = UnpackBudget.ofSlowThread(loadedCodecs);
+        return blocks.withRoomFor(call.request(), () -> ProduceRequestSorter.sort(call, budget, validation))
+                .orElseThrow();
     }
 
     /** Waits for the schema registry if a record has an unknown schema. The connection's later requests wait too. */
@@ -171,6 +174,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             sorted.validation().conclude();
         }
         BatchSample.of(context.connection()).count(batches, context.connection());
+        UnpackForecast.of(context).learn(context, batches);
         FollowersWait wait = mayWait(request)
                 ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)
                 : null;

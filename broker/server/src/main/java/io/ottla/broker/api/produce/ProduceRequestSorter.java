@@ -41,8 +41,6 @@ final class ProduceRequestSorter {
     /** The client id of Kafka's own administration tools. Clients with this id may write to internal topics. */
     private static final String ADMIN_CLIENT_ID = "__admin_client";
 
-    private static final int NO_LIMIT = Integer.MAX_VALUE;
-
     private ProduceRequestSorter() {}
 
     /**
@@ -90,26 +88,12 @@ final class ProduceRequestSorter {
     }
 
     /**
-     * Sorts a request, however long it takes.
-     *
-     * @param validation null for the schemas that the node knows
-     */
-    static Sorted sort(Call call, SchemaValidation validation) {
-        return sort(call, NO_LIMIT, validation).orElseThrow();
-    }
-
-    /**
      * Sorts a request, unless that takes too long for the calling thread.
      *
-     * @param repackedBytesMax the most bytes to unpack or repack for this request, measured uncompressed
-     * @return empty when a batch exceeds its share of {@code repackedBytesMax}, or its validation is slow. Each
-     *     partition has the same share
+     * @param given null for the schemas that the node knows
+     * @return empty when the budget is an I/O loop's, and the batches exceed it or their validation is slow
      */
-    static Optional<Sorted> sortQuickly(Call call, int repackedBytesMax) {
-        return sort(call, repackedBytesMax / Math.max(1, partitions(call.request())), null);
-    }
-
-    private static Optional<Sorted> sort(Call call, int repackedBytesMax, SchemaValidation given) {
+    static Optional<Sorted> sort(Call call, UnpackBudget budget, SchemaValidation given) {
         SchemaValidation validation = given;
         RequestContext context = call.context();
         ProduceRequest request = call.request();
@@ -143,13 +127,13 @@ final class ProduceRequestSorter {
                 Incoming incoming = new Incoming(call, target, partition);
                 TopicSettings settings = view.settingsOf(known.name());
                 if (settings.schemas().isPresent()) {
-                    if (repackedBytesMax != NO_LIMIT
+                    if (budget.isQuick()
                             && !call.schemas().isQuickFor(settings.schemas().get())) {
                         return Optional.empty();
                     }
                     validation = validation == null ? SchemaValidation.withKnownSchemas(call.schemas()) : validation;
                 }
-                Optional<Admission> admission = decide(incoming, settings, repackedBytesMax, validation);
+                Optional<Admission> admission = decide(incoming, settings, budget, validation);
                 if (admission.isEmpty()) {
                     return Optional.empty();
                 }
@@ -204,18 +188,21 @@ final class ProduceRequestSorter {
 
     private record Incoming(Call call, TopicPartition target, ProduceRequest.PartitionProduceData partition) {}
 
-    /** Checks one batch. Returns empty when it has to unpack or repack more than {@code repackedBytesMax}. */
+    /** Checks one batch. Returns empty when that exceeds the budget. */
     private static Optional<Admission> decide(
-            Incoming incoming, TopicSettings topic, int repackedBytesMax, SchemaValidation validation) {
+            Incoming incoming, TopicSettings topic, UnpackBudget budget, SchemaValidation validation) {
         BatchRules rules = topic.batches();
         ByteBuffer bytes = bytes(incoming.partition());
-        boolean packed = isCompressed(bytes);
-        if (!packed && bytes.remaining() > repackedBytesMax && isStoredCompressed(rules)) {
+        Compression sent = compressionOf(bytes);
+        Compression stored = rules.packing().isPresent() ? rules.packing().get().compression() : sent;
+        boolean packed = sent != Compression.NONE;
+        boolean toPack = !packed && stored != Compression.NONE;
+        if (!budget.load(sent) || !budget.load(stored) || (toPack && bytes.remaining() > budget.bytesLeft())) {
             return Optional.empty();
         }
-        boolean limited = packed && repackedBytesMax < rules.unpacking().bytesMax();
+        boolean limited = packed && budget.bytesLeft() < rules.unpacking().bytesMax();
         BatchRules asked = packed ? rules.unpacking(incoming.call().unpack()) : rules;
-        BatchRules allowed = limited ? asked.unpackingAtMost(repackedBytesMax) : asked;
+        BatchRules allowed = limited ? asked.unpackingAtMost(budget.bytesLeft()) : asked;
         int version = incoming.call().context().apiVersion();
         long nowMs = incoming.call().nowMs(rules);
         Admission admission = topic.schemas().isEmpty()
@@ -224,19 +211,21 @@ final class ProduceRequestSorter {
                         incoming.target(),
                         topic,
                         content -> BatchAdmission.decide(bytes, version, allowed, nowMs, content));
+        if (packed || toPack) {
+            budget.spend(admission, bytes.remaining());
+        }
         boolean cutShort = limited
                 && admission instanceof Admission.Refused refused
                 && refused.error() == ErrorCode.MESSAGE_TOO_LARGE;
         return cutShort ? Optional.empty() : Optional.of(admission);
     }
 
-    private static boolean isCompressed(ByteBuffer bytes) {
-        return bytes.remaining() >= RecordBatch.HEADER_SIZE
-                && RecordBatch.at(bytes, bytes.position()).isCompressed();
-    }
-
-    private static boolean isStoredCompressed(BatchRules rules) {
-        return rules.packing().isPresent() && rules.packing().get().compression() != Compression.NONE;
+    /** Bytes without a header or with an unknown compression count as uncompressed, and are refused later. */
+    private static Compression compressionOf(ByteBuffer bytes) {
+        return bytes.remaining() < RecordBatch.HEADER_SIZE
+                ? Compression.NONE
+                : Compression.forId(RecordBatch.at(bytes, bytes.position()).compressionId())
+                        .orElse(Compression.NONE);
     }
 
     /** The transaction that the batch is part of; null when there is none. */

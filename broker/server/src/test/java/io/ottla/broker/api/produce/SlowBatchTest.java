@@ -10,7 +10,9 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
+import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,12 +34,24 @@ class SlowBatchTest {
     }
 
     private boolean takesLong(String topic, Compression compression, byte[] value) {
+        return takesLong(request(topic, 0, compression, value));
+    }
+
+    private static byte[] randomBytes(int size) {
+        byte[] bytes = new byte[size];
+        new Random(5).nextBytes(bytes);
+        return bytes;
+    }
+
+    private ProduceRequest request(String topic, int partition, Compression compression, byte[] value) {
         BatchBuilder batch = new BatchBuilder()
                 .compression(compression, compression.defaultLevel())
                 .append(broker.nowMs(), Records.bytes("key"), value);
+        return Requests.produceRequest(-1, topic, partition, Records.records(batch));
+    }
 
-        Answered<ProduceResponse> answered = broker.send(
-                requests.produce, Requests.PRODUCE, Requests.produceRequest(-1, topic, 0, Records.records(batch)));
+    private boolean takesLong(ProduceRequest request) {
+        Answered<ProduceResponse> answered = broker.send(requests.produce, Requests.PRODUCE, request);
         broker.settle();
 
         assertThat(answered.response()
@@ -64,8 +78,8 @@ class SlowBatchTest {
     @CsvSource({"plain, false", "compacted, false", "repacked, true"})
     void aLargeUncompressedBatchTakesLongWhereItIsPacked(String topic, boolean takesLong) {
         // This is a little less than the largest batch that a topic accepts by default.
-        byte[] value = new byte[MEBIBYTE - 1_000];
-        new Random(5).nextBytes(value);
+        byte[] value = randomBytes(MEBIBYTE - 1_000);
+        takesLong(topic, Compression.NONE, new byte[1]);
         assertThat(takesLong(topic, Compression.NONE, value)).isEqualTo(takesLong);
     }
 
@@ -84,7 +98,39 @@ class SlowBatchTest {
     }
 
     @Test
+    void onlyTheFirstBatchOfACompressionTakesLong() {
+        for (Compression compression : new Compression[] {Compression.ZSTD, Compression.SNAPPY}) {
+            assertThat(takesLong("plain", compression, new byte[1])).isTrue();
+            assertThat(takesLong("plain", compression, new byte[1])).isFalse();
+        }
+        assertThat(takesLong("repacked", Compression.NONE, new byte[1])).isTrue();
+        assertThat(takesLong("repacked", Compression.NONE, new byte[1])).isFalse();
+    }
+
+    @Test
+    void aRequestIsNotTriedOnTheLoopIfItWouldBeSlowAtTheRatioOfTheLastOne() {
+        takesLong("plain", Compression.ZSTD, new byte[MEBIBYTE]);
+
+        assertThat(takesLong("plain", Compression.ZSTD, randomBytes(1_000))).isTrue();
+        assertThat(takesLong("plain", Compression.ZSTD, randomBytes(1_000))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "100000, true"})
+    void theBatchesOfARequestShareTheLoopsBudget(int otherBytes, boolean takesLong) {
+        broker.createTopic("pair", 2);
+        takesLong("plain", Compression.LZ4, new byte[1]);
+        ProduceRequest request = request("pair", 0, Compression.LZ4, new byte[200_000]);
+        ProduceRequest other = request("pair", 1, Compression.LZ4, new byte[otherBytes]);
+        request.topicData(
+                List.of(request.topicData().getFirst(), other.topicData().getFirst()));
+
+        assertThat(takesLong(request)).isEqualTo(takesLong);
+    }
+
+    @Test
     void anOrdinaryBatchDoesNotTakeLong() {
+        takesLong("repacked", Compression.SNAPPY, new byte[1]);
         for (String topic : new String[] {"plain", "compacted", "repacked"}) {
             assertThat(takesLong(topic, Compression.SNAPPY, new byte[50_000])).isFalse();
         }
