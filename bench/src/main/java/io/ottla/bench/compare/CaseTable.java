@@ -56,6 +56,9 @@ final class CaseTable {
     private static final Work SEND = Work.ofMegabyte(0, 1);
 
     private static final Row CPU_MB = Row.of(Measure.CPU_MS_PER_MB);
+    /** Any broker that checks a compressed batch has to decompress it. */
+    private static final Row CPU_MB_CHECKED = cpuMb(0.4, APPEND);
+
     private static final Row CPU_REQUEST = Row.of(Measure.CPU_US_PER_REQUEST);
     private static final Row P50 = Row.of(Measure.P50_MS, 1 / 3.0);
     private static final Row P99 = Row.of(Measure.P99_MS, 1 / 3.0);
@@ -122,10 +125,10 @@ final class CaseTable {
             "Produce, batches of 64 KiB",
             3,
             of("none, acks=all", QUICK_TOO, load(BATCHES), cpuMb(1 / 5.0, APPEND), MB),
-            of("lz4, acks=all", QUICK_TOO, load(BATCHES + " --compression=lz4"), cpuMb(1 / 8.0, APPEND), MB),
-            of("zstd, acks=all", ALL, load(BATCHES + " --compression=zstd"), cpuMb(1 / 8.0, APPEND), MB),
-            of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), cpuMb(1 / 8.0, APPEND), MB),
-            of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), cpuMb(1 / 8.0, APPEND), MB),
+            of("lz4, acks=all", QUICK_TOO, load(BATCHES + " --compression=lz4"), CPU_MB_CHECKED, MB),
+            of("zstd, acks=all", ALL, load(BATCHES + " --compression=zstd"), CPU_MB_CHECKED, MB),
+            of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), CPU_MB_CHECKED, MB),
+            of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), CPU_MB_CHECKED, MB),
             of(
                     "lz4, only a sample checked",
                     ALL,
@@ -140,7 +143,7 @@ final class CaseTable {
                     MB),
             of("none, acks=1", ALL, load(BATCHES_1), cpuMb(1 / 5.0, APPEND), MB),
             of("none, acks=0", ALL, load(BATCHES_0), cpuMb(1 / 5.0, APPEND), MB),
-            of("lz4, acks=0", ALL, load(BATCHES_0 + " --compression=lz4"), cpuMb(1 / 8.0, APPEND), MB, MEMORY));
+            of("lz4, acks=0", ALL, load(BATCHES_0 + " --compression=lz4"), CPU_MB_CHECKED, MB, MEMORY));
 
     private static final Family SMALL = family(
             "Produce, small requests",
@@ -320,6 +323,7 @@ final class CaseTable {
             alone(
                     "Three zones with TLS, batches of 16 KB, two groups",
                     rates("2 ms apart", BETWEEN_ZONES, Producers.FULL_BATCHES)),
+            OpenMessagingCases.FAMILY,
             HistoryCases.TLS.family(),
             HistoryCases.PLAIN.family(),
             alone("Three nodes with and without flush.messages=1, batches of 4 KB", DurableStep.cases()),
@@ -343,6 +347,7 @@ final class CaseTable {
                     "One node",
                     "ProducerPerformance",
                     "lz4, acks=all",
+                    "zstd, acks=all",
                     "lz4, only a sample",
                     "one record, 64",
                     "hot, 1 MiB"));

@@ -30,6 +30,10 @@ public final class SpreadTopics implements AutoCloseable {
 
     /** Waits for all nodes, creates a topic, and waits until its leaders answer. */
     public BrokerClient.Topic create(String name, int partitions) {
+        return create(name, partitions, Map.of());
+    }
+
+    BrokerClient.Topic create(String name, int partitions, Map<String, String> settings) {
         Await.until(
                 PATIENCE,
                 () -> "all brokers to join",
@@ -37,7 +41,8 @@ public final class SpreadTopics implements AutoCloseable {
         Map<Integer, List<Integer>> places = IntStream.range(0, partitions)
                 .boxed()
                 .collect(Collectors.toMap(partition -> partition, this::replicas));
-        var id = future(admin.createTopics(List.of(new NewTopic(name, places))).topicId(name))
+        var id = future(admin.createTopics(List.of(new NewTopic(name, places).configs(settings)))
+                        .topicId(name))
                 .join();
         awaitLeaders(admin, name, partitions);
         return new BrokerClient.Topic(

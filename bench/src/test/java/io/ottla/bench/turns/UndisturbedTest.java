@@ -33,8 +33,8 @@ class UndisturbedTest {
     private Undisturbed<String> measured(int... percents) throws Exception {
         List<CpuTime> times = new ArrayList<>();
         for (int percent : percents) {
-            times.add(new CpuTime(0, 0));
-            times.add(new CpuTime(percent, 100));
+            times.add(new CpuTime(0, 0, 0));
+            times.add(new CpuTime(percent, 0, 100));
         }
         Supplier<CpuTime> clock = times::removeFirst;
         return Undisturbed.of(() -> "no. " + ++taken, clock);
