@@ -90,7 +90,9 @@ public record ImageDelta(
         addAll(before, changes);
         addAll(after, changes);
         for (TopicImage topic : after.topics().all()) {
-            topic.partitions().keySet().forEach(id -> changes.notePartition(topic.id(), id));
+            if (!topic.equals(before.topics().topic(topic.id()))) {
+                topic.partitions().keySet().forEach(id -> changes.notePartition(topic.id(), id));
+            }
         }
         return changes.between(before, after);
     }

@@ -11,9 +11,12 @@ import org.pcollections.TreePMap;
  *
  * @param byBroker the partitions that name each broker as a replica, by broker id; brokers without any are left out
  * @param displaced the partitions that are not led by their preferred leader, including those without a leader
+ * @param reassigning the partitions with a reassignment under way
  */
-public record PartitionIndex(TreePMap<Integer, SortedPartitions> byBroker, SortedPartitions displaced) {
-    static final PartitionIndex EMPTY = new PartitionIndex(TreePMap.empty(), SortedPartitions.EMPTY);
+public record PartitionIndex(
+        TreePMap<Integer, SortedPartitions> byBroker, SortedPartitions displaced, SortedPartitions reassigning) {
+    static final PartitionIndex EMPTY =
+            new PartitionIndex(TreePMap.empty(), SortedPartitions.EMPTY, SortedPartitions.EMPTY);
 
     /** The partitions that name the broker as a replica. */
     public SortedPartitions on(int brokerId) {
@@ -35,10 +38,17 @@ public record PartitionIndex(TreePMap<Integer, SortedPartitions> byBroker, Sorte
                 sets = with(sets, is.get(at), on(is.get(at)).plus(name));
             }
         }
-        if (after.isLedByPreferred() == (before == null || before.isLedByPreferred())) {
-            return new PartitionIndex(sets, displaced);
+        return new PartitionIndex(
+                sets,
+                follow(displaced, name, before != null && !before.isLedByPreferred(), !after.isLedByPreferred()),
+                follow(reassigning, name, before != null && before.isReassigning(), after.isReassigning()));
+    }
+
+    private static SortedPartitions follow(SortedPartitions set, TopicPartition name, boolean wasIn, boolean isIn) {
+        if (wasIn == isIn) {
+            return set;
         }
-        return new PartitionIndex(sets, after.isLedByPreferred() ? displaced.minus(name) : displaced.plus(name));
+        return isIn ? set.plus(name) : set.minus(name);
     }
 
     PartitionIndex without(TopicImage topic) {
@@ -50,7 +60,7 @@ public record PartitionIndex(TreePMap<Integer, SortedPartitions> byBroker, Sorte
         for (int broker : brokers) {
             sets = with(sets, broker, on(broker).minusTopic(topic.name()));
         }
-        return new PartitionIndex(sets, displaced.minusTopic(topic.name()));
+        return new PartitionIndex(sets, displaced.minusTopic(topic.name()), reassigning.minusTopic(topic.name()));
     }
 
     /** A log from another controller may still name a removed replica as eligible. */

@@ -30,8 +30,7 @@ final class Calm {
     void look(ClusterImage image, List<ChangedPartition> changes, Set<Integer> newcomers) {
         var throttle = markedConfigs(image);
         boolean isThrottled = !throttle.isEmpty();
-        boolean isMoving = (isThrottled || !newcomers.isEmpty())
-                && partitions(image).anyMatch(PartitionRegistration::isReassigning);
+        boolean isMoving = image.topics().index().reassigning().size() > 0;
         boolean hasMoved = changes.stream()
                 .anyMatch(change ->
                         !change.after().replicas().equals(change.before().replicas()));

@@ -39,7 +39,7 @@ public final class Filler {
     private final Supplier<ClusterAdmin> admins;
     private final long bytesPerSecond;
     private final Newcomers newcomers;
-    private final Calm calm = new Calm();
+    private Calm calm = new Calm();
     private ClusterImage image;
     private String lastProblem = "";
     /** The moves that this broker has begun, until it sees their end. */
@@ -84,7 +84,12 @@ public final class Filler {
     private void look() {
         image = images.get();
         List<ChangedPartition> changes = newcomers.follow(image);
-        calm.look(image, changes, newcomers.open());
+        if (isInCharge()) {
+            calm.look(image, changes, newcomers.open());
+        } else {
+            // A look may read all partitions. A broker that takes over has to wait in any case.
+            calm = new Calm();
+        }
     }
 
     private boolean isInCharge() {

@@ -1,8 +1,6 @@
 package io.ottla.broker.control.membership;
 
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.TopicImage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,18 +48,11 @@ final class Successors {
     static Cover coverBy(Set<Integer> sound, ClusterView view) {
         boolean coversSome = false;
         boolean coversAll = !sound.isEmpty();
-        for (TopicImage topic : view.image().topics().all()) {
-            for (PartitionRegistration partition : topic.partitions().values()) {
-                if (view.hosts(partition)) {
-                    int others = partition.isr().filter(sound::contains).size();
-                    coversSome |= others > 0;
-                    coversAll = coversAll
-                            && others
-                                    >= Math.min(
-                                            view.settingsOf(topic.name()).minInSyncReplicas(),
-                                            partition.replicas().size());
-                }
-            }
+        for (ClusterView.Hosted each : view.hosted()) {
+            int others = each.partition().isr().filter(sound::contains).size();
+            int wanted = view.settingsOf(each.topic().name()).minInSyncReplicas();
+            coversSome |= others > 0;
+            coversAll &= others >= Math.min(wanted, each.partition().replicas().size());
         }
         if (coversAll) {
             return Cover.ALL;

@@ -85,7 +85,7 @@ public final class LogReporter implements ImageListener {
         if (isAllNews || !delta.topics().isEmpty()) {
             owner.sendEvenIfFull(turn -> {
                 if (isAllNews) {
-                    after.topics().all().forEach(this::noteAll);
+                    after.topics().forEach(after.topics().index().on(brokerId).all(), this::note);
                 } else {
                     delta.topics().values().forEach(this::note);
                 }
@@ -107,22 +107,20 @@ public final class LogReporter implements ImageListener {
 
     private void note(ImageDelta.TopicDelta change) {
         switch (change) {
-            case ImageDelta.Created created -> noteAll(created.topic());
+            case ImageDelta.Created created ->
+                note(created.topic(), created.topic().partitions().keySet());
             case ImageDelta.Changed changed -> note(changed.after(), changed.partitions());
             case ImageDelta.Deleted deleted -> {}
         }
     }
 
-    private void noteAll(TopicImage topic) {
-        note(topic, topic.partitions().keySet());
+    private void note(TopicImage topic, Set<Integer> partitions) {
+        partitions.forEach(id -> note(topic, id, topic.partition(id)));
     }
 
-    private void note(TopicImage topic, Set<Integer> partitions) {
-        for (int partition : partitions) {
-            PartitionRegistration state = topic.partition(partition);
-            if (!state.hasLeader() || !state.removingReplicas().isEmpty()) {
-                unreported.add(new PartitionId(topic.id(), partition));
-            }
+    private void note(TopicImage topic, int id, PartitionRegistration partition) {
+        if (!partition.hasLeader() || !partition.removingReplicas().isEmpty()) {
+            unreported.add(new PartitionId(topic.id(), id));
         }
     }
 

@@ -118,7 +118,7 @@ public final class LogsImageListener {
                 || views.isReplaced() != wasReplaced
                 || !after.defaults().replaced().equals(before.defaults().replaced())) {
             // This also concerns replicas whose partitions are not part of the change.
-            worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
+            worker.execute(() -> configureAll(after));
         }
     }
 
@@ -274,7 +274,7 @@ public final class LogsImageListener {
     private void configure(ClusterView view, ImageDelta delta) {
         if (view.brokerChanges(delta)) {
             onBrokerConfigs.accept(view);
-            view.image().topics().all().forEach(topic -> configure(topic, view));
+            configureAll(view);
             return;
         }
         for (ConfigResource resource : delta.configs()) {
@@ -285,6 +285,10 @@ public final class LogsImageListener {
                 }
             }
         }
+    }
+
+    private void configureAll(ClusterView view) {
+        view.hosted().forEach(each -> lead(each.name(), each.topic().id()));
     }
 
     private void configure(TopicImage topic, ClusterView view) {

@@ -124,11 +124,9 @@ final class ReplicaDirs {
      */
     List<Assignment> misplaced(ClusterView view, Set<TopicPartition> deleting) {
         List<Assignment> found = new ArrayList<>();
-        for (TopicImage topic : view.image().topics().all()) {
-            for (int id : topic.partitions().keySet()) {
-                if (!deleting.contains(new TopicPartition(topic.name(), id))) {
-                    found.addAll(misplaced(view, topic, id));
-                }
+        for (ClusterView.Hosted each : view.hosted()) {
+            if (!deleting.contains(each.name())) {
+                found.addAll(misplaced(view, each.topic(), each.id()));
             }
         }
         // A request holds one report for each replica. In this order, few requests are needed.

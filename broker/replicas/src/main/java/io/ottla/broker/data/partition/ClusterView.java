@@ -16,6 +16,7 @@ import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -221,6 +222,24 @@ public record ClusterView(
     /** True if the controller has begun the controlled shutdown of this broker, since the broker's start. */
     public boolean isStopping() {
         return isRegistered() && image.nodes().broker(nodeId).inControlledShutdown();
+    }
+
+    /** The partitions of which this broker has a replica, sorted by topic and number. No other partition is read. */
+    public List<Hosted> hosted() {
+        List<Hosted> hosted = new ArrayList<>();
+        image.topics().forEach(image.topics().index().on(nodeId).all(), (topic, id, partition) -> {
+            if (hosts(partition)) {
+                hosted.add(new Hosted(topic, id, partition));
+            }
+        });
+        return hosted;
+    }
+
+    /** A partition with a replica on this broker. */
+    public record Hosted(TopicImage topic, int id, PartitionRegistration partition) {
+        public TopicPartition name() {
+            return new TopicPartition(topic.name(), id);
+        }
     }
 
     /** Tells if this broker has a replica of {@code partition}, which is null if it does not exist. */

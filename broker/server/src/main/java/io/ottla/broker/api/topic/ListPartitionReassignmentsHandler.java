@@ -1,5 +1,9 @@
 package io.ottla.broker.api.topic;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -8,6 +12,7 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListPartitionReassignmentsRequest;
@@ -19,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -52,9 +58,10 @@ public final class ListPartitionReassignmentsHandler
         ClusterImage image = images.get();
         List<OngoingTopicReassignment> ongoing = new ArrayList<>();
         if (request.topics() == null) {
-            image.topics()
-                    .all()
-                    .forEach(topic -> add(ongoing, topic, topic.partitions().keySet()));
+            image.topics().index().reassigning().all().stream()
+                    .collect(groupingBy(
+                            TopicPartition::topic, TreeMap::new, mapping(TopicPartition::partition, toList())))
+                    .forEach((topic, partitions) -> add(ongoing, image.topics().topic(topic), partitions));
         } else {
             for (ListPartitionReassignmentsTopics wanted : request.topics()) {
                 TopicImage topic = image.topics().topic(wanted.name());

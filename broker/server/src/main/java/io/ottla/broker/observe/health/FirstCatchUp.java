@@ -1,7 +1,6 @@
 package io.ottla.broker.observe.health;
 
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -42,11 +41,10 @@ public final class FirstCatchUp {
     }
 
     private Optional<String> replicasBehind() {
-        long behind = 0;
-        for (TopicImage topic : topics.get().all()) {
-            behind +=
-                    topic.partitions().values().stream().filter(this::isAwaited).count();
-        }
+        TopicsImage now = topics.get();
+        long behind = now.index().on(nodeId).all().stream()
+                .filter(name -> isAwaited(now.partition(name.topic(), name.partition())))
+                .count();
         return behind == 0
                 ? Optional.empty()
                 : Optional.of(behind + (behind == 1 ? " replica is" : " replicas are") + " not in sync yet");

@@ -3,7 +3,7 @@ package io.ottla.broker.observe.health;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.image.TopicImage;
+import java.util.List;
 
 /**
  * Counts the partitions of one broker in one version of the cluster's metadata.
@@ -21,26 +21,25 @@ record LedPartitions(
         OffsetAndEpoch version, long hosted, long led, long underReplicated, long underMinInSync, long atMinInSync) {
 
     static LedPartitions in(ClusterView view) {
-        long hosted = 0;
+        List<ClusterView.Hosted> hosted = view.hosted();
         long led = 0;
         long underReplicated = 0;
         long underMinInSync = 0;
         long atMinInSync = 0;
-        for (TopicImage topic : view.image().topics().all()) {
-            int wanted = view.settingsOf(topic.name()).minInSyncReplicas();
-            for (PartitionRegistration partition : topic.partitions().values()) {
-                hosted += partition.replicas().contains(view.nodeId()) ? 1 : 0;
-                if (partition.leader() == view.nodeId()) {
-                    int inSync = partition.isr().size();
-                    int least = Math.min(wanted, partition.replicas().size());
-                    led++;
-                    underReplicated += inSync < settledReplicas(partition) ? 1 : 0;
-                    underMinInSync += inSync < least ? 1 : 0;
-                    atMinInSync += inSync == least ? 1 : 0;
-                }
+        for (ClusterView.Hosted each : hosted) {
+            PartitionRegistration partition = each.partition();
+            if (partition.leader() == view.nodeId()) {
+                int wanted = view.settingsOf(each.topic().name()).minInSyncReplicas();
+                int inSync = partition.isr().size();
+                int least = Math.min(wanted, partition.replicas().size());
+                led++;
+                underReplicated += inSync < settledReplicas(partition) ? 1 : 0;
+                underMinInSync += inSync < least ? 1 : 0;
+                atMinInSync += inSync == least ? 1 : 0;
             }
         }
-        return new LedPartitions(view.image().applied(), hosted, led, underReplicated, underMinInSync, atMinInSync);
+        return new LedPartitions(
+                view.image().applied(), hosted.size(), led, underReplicated, underMinInSync, atMinInSync);
     }
 
     /** The number of replicas without those that a reassignment is still adding. */

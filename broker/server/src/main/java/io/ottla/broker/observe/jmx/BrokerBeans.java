@@ -39,9 +39,11 @@ final class BrokerBeans {
                 new Meter("expands", () -> sum("isr_expands_total"), clockNs).bean(REPLICAS + "IsrExpandsPerSec"));
     }
 
-    private static int reassigning(ClusterView view) {
-        return ControllerBeans.partitions(
-                view.image(), partition -> partition.leader() == view.nodeId() && partition.isReassigning());
+    static int reassigning(ClusterView view) {
+        return (int) view.hosted().stream()
+                .map(ClusterView.Hosted::partition)
+                .filter(partition -> partition.leader() == view.nodeId() && partition.isReassigning())
+                .count();
     }
 
     /** Shards do the work of Kafka's request handlers. */

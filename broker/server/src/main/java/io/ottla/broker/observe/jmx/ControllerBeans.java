@@ -5,7 +5,7 @@ import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.controller.Metadata;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.PartitionCounts;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -22,11 +22,15 @@ final class ControllerBeans {
         return List.of(
                 gauge("ActiveControllerCount", () -> (int) metrics.sum(MetricName.of("cluster_active_controllers"))),
                 gauge("GlobalTopicCount", () -> node.image().topics().byName().size()),
-                gauge("GlobalPartitionCount", () -> partitions(node.image(), each -> true)),
-                gauge("OfflinePartitionsCount", () -> partitions(node.image(), each -> !each.hasLeader())),
+                gauge(
+                        "GlobalPartitionCount",
+                        () -> partitions(node.image().topics().counts())),
+                gauge(
+                        "OfflinePartitionsCount",
+                        () -> node.image().topics().counts().leaderless()),
                 gauge(
                         "PreferredReplicaImbalanceCount",
-                        () -> partitions(node.image(), each -> !each.isLedByPreferred())),
+                        () -> node.image().topics().index().displaced().size()),
                 gauge("ActiveBrokerCount", () -> brokers(node.image(), broker -> !broker.fenced())),
                 gauge("FencedBrokerCount", () -> brokers(node.image(), BrokerRegistration::fenced)),
                 gauge("LastAppliedRecordOffset", () -> node.image().applied().offset()),
@@ -38,11 +42,9 @@ final class ControllerBeans {
         return Bean.gauge(CONTROLLER + name, value);
     }
 
-    static int partitions(ClusterImage image, Predicate<PartitionRegistration> test) {
-        return (int) image.topics().all().stream()
-                .flatMap(topic -> topic.partitions().values().stream())
-                .filter(test)
-                .count();
+    private static int partitions(PartitionCounts counts) {
+        return counts.leaderless()
+                + counts.led().values().stream().mapToInt(Integer::intValue).sum();
     }
 
     private static int brokers(ClusterImage image, Predicate<BrokerRegistration> test) {

@@ -160,7 +160,7 @@ public final class ConsumerGroups {
         }
         topicHashes.forget(changed.changed());
         for (ConsumerGroup group : groups.values()) {
-            if (changed.changed().stream().anyMatch(group.subscriptions()::wants)) {
+            if (group.subscriptions().wantsAny(changed.changed())) {
                 group.setTopicsDue(0);
             }
         }

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Counts how many members of a group subscribe to each topic and regular expression. With these counts, a heartbeat
@@ -137,6 +139,14 @@ public sealed class Subscriptions permits Subscriptions.Copy {
 
     public boolean wants(String topic) {
         return membersByName.containsKey(topic) || regexesByTopic.containsKey(topic);
+    }
+
+    /** Reads the shorter list: the loss of a zone changes all topics of a cluster, and a group reads few of them. */
+    boolean wantsAny(Set<String> topics) {
+        return topics.size() <= membersByName.size() + regexesByTopic.size()
+                ? topics.stream().anyMatch(this::wants)
+                : Stream.concat(membersByName.keySet().stream(), regexesByTopic.keySet().stream())
+                        .anyMatch(topics::contains);
     }
 
     public int membersWanting(String regex) {
