@@ -19,7 +19,6 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Transactions;
-import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -30,12 +29,9 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -46,14 +42,13 @@ final class BrokerVisit {
 
     private final Entry.Member member;
     private final Identities identities;
+    private final StoredLogs stored;
     private final ClientClock clock;
     private final Consumer<Gap> gaps;
 
     private final List<Folder> folders = new ArrayList<>();
-    private final Set<String> storedTopics = new TreeSet<>();
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<Commits> groups = new ArrayList<>();
-    private final Map<TopicPartition, Long> logSizes = new HashMap<>();
     private PeerAddress reachedAt;
     private boolean hasAnswered;
     private List<Sign> signs = List.of();
@@ -64,7 +59,8 @@ final class BrokerVisit {
     /** A group with its offsets. */
     record Commits(Groups.Listed group, List<GroupOffsets.Row> rows) {}
 
-    BrokerVisit(Entry.Member member, Identities identities, ClientClock clock, Consumer<Gap> gaps) {
+    BrokerVisit(Entry.Member member, Identities identities, StoredLogs stored, ClientClock clock, Consumer<Gap> gaps) {
+        this.stored = stored;
         this.identities = identities;
         this.reachedAt = member.address();
         this.member = member;
@@ -151,11 +147,9 @@ final class BrokerVisit {
     }
 
     private void noteStored(DescribeLogDirsTopic topic) {
-        storedTopics.add(topic.name());
         topic.partitions().stream()
                 .filter(log -> !log.isFutureKey())
-                .forEach(log ->
-                        logSizes.put(new TopicPartition(topic.name(), log.partitionIndex()), log.partitionSize()));
+                .forEach(log -> stored.add(member.id(), topic.name(), log.partitionIndex(), log.partitionSize()));
     }
 
     private static long sizeOf(DescribeLogDirsTopic topic) {
@@ -248,15 +242,6 @@ final class BrokerVisit {
     /** True if the broker tells no signs although the user has the right. It is Kafka then, or an earlier release. */
     boolean withholdsSigns() {
         return withholdsSigns;
-    }
-
-    /** The topics in its data folders, also those that the user may not describe. */
-    Set<String> storedTopics() {
-        return storedTopics;
-    }
-
-    Map<TopicPartition, Long> logSizes() {
-        return logSizes;
     }
 
     List<Transaction> transactions() {

@@ -10,15 +10,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Estimates how far replicas are that are out of sync, by the sizes of their logs and their leaders'. Kafka tells those too. */
 final class CatchUps {
-    private final Map<Integer, Map<TopicPartition, Long>> logSizes;
+    private final StoredLogs stored;
     private final Map<Integer, List<Partition>> outOfSync = new HashMap<>();
 
-    /** @param logSizes by the id of the broker */
-    CatchUps(List<Topic> topics, Map<Integer, Map<TopicPartition, Long>> logSizes) {
-        this.logSizes = logSizes;
+    CatchUps(List<Topic> topics, StoredLogs stored) {
+        this.stored = stored;
         topics.stream().flatMap(topic -> topic.partitions().stream()).forEach(one -> {
             for (Integer id : one.replicas()) {
                 if (!one.inSync().contains(id)) {
@@ -30,16 +31,18 @@ final class CatchUps {
 
     /** Leaves out the logs that the broker itself names as being copied. */
     List<Work> of(Broker broker) {
-        Map<TopicPartition, Long> own = new HashMap<>(logSizes.getOrDefault(broker.id(), Map.of()));
-        broker.work().stream().filter(work -> work.is(JobKind.COPY)).forEach(work -> own.remove(work.partition()));
+        Set<TopicPartition> copied = broker.work().stream()
+                .filter(work -> work.is(JobKind.COPY))
+                .map(Work::partition)
+                .collect(Collectors.toSet());
         return Work.bounded(outOfSync.getOrDefault(broker.id(), List.of()).stream()
-                .filter(one -> own.containsKey(one.name()))
-                .map(one -> of(one, own.get(one.name())))
+                .filter(one -> !copied.contains(one.name()))
+                .flatMap(one -> stored.sizeOn(broker.id(), one.name()).stream().mapToObj(bytes -> of(one, bytes)))
                 .toList());
     }
 
     private Work of(Partition partition, long ownBytes) {
-        long leaderBytes = logSizes.getOrDefault(partition.leader(), Map.of()).getOrDefault(partition.name(), 0L);
+        long leaderBytes = stored.sizeOn(partition.leader(), partition.name()).orElse(0);
         return new Work(
                 Work.CATCH_UP,
                 partition.name(),

@@ -40,7 +40,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** One look at a cluster. See the description of the package for its steps. */
 public final class Survey {
@@ -63,6 +62,7 @@ public final class Survey {
     private final Purpose purpose;
     private final ClientClock clock;
     private final Set<Gap> gaps = ConcurrentHashMap.newKeySet();
+    private final StoredLogs stored = new StoredLogs();
 
     public enum Purpose {
         STATUS,
@@ -95,12 +95,12 @@ public final class Survey {
             List<BrokerVisit> visits = all(
                     threads,
                     entry.members(),
-                    member -> new BrokerVisit(member, identities, clock, gaps::add).run(purpose));
+                    member -> new BrokerVisit(member, identities, stored, clock, gaps::add).run(purpose));
             TopicSurvey listed = resultOf(described);
             Future<List<FlushSurvey.Default>> defaults =
                     threads.submit(() -> flushDefaults(threads, visits, listed.flushes()));
             List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
-            noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
+            noteHiddenTopics(listed.unlisted(stored.topics()));
             noteWithheldSigns(visits);
             if (resultOf(hidesTransactions) && !gaps.contains(CLUSTER_REFUSED)) {
                 gaps.add(TRANSACTIONS_HIDDEN);
@@ -283,11 +283,9 @@ public final class Survey {
     }
 
     /** Before Kafka 4.0, only their replicas tell of brokers that are down. */
-    private static List<Broker> brokers(List<BrokerVisit> visits, List<Topic> topics) {
+    private List<Broker> brokers(List<BrokerVisit> visits, List<Topic> topics) {
         Map<Integer, Broker> brokers = new TreeMap<>();
-        CatchUps catchUps = new CatchUps(
-                topics,
-                visits.stream().collect(Collectors.toMap(visit -> visit.member().id(), BrokerVisit::logSizes)));
+        CatchUps catchUps = new CatchUps(topics, stored);
         visits.stream()
                 .map(BrokerVisit::broker)
                 .forEach(broker -> brokers.put(broker.id(), broker.with(catchUps.of(broker))));

@@ -17,8 +17,9 @@ class CatchUpsTest {
         ClusterState state =
                 new Facts().topic("t", List.of(1, 2, 3), List.of(1, 2), 2).state();
         TopicPartition name = new TopicPartition("t", 0);
-        CatchUps catchUps = new CatchUps(
-                state.topics(), Map.of(1, Map.of(name, 900L), 2, Map.of(name, 800L), 3, Map.of(name, 300L)));
+        StoredLogs stored = new StoredLogs();
+        Map.of(1, 900, 2, 800, 3, 300).forEach((broker, bytes) -> stored.add(broker, "t", 0, bytes));
+        CatchUps catchUps = new CatchUps(state.topics(), stored);
 
         assertThat(state.brokers())
                 .map(catchUps::of)

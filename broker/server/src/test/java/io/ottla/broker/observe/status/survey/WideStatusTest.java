@@ -9,7 +9,6 @@ import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.rule.StopCheck;
 import java.util.AbstractList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -62,7 +61,7 @@ class WideStatusTest {
         ClusterState state = facts.state();
         reads = 0;
 
-        CatchUps catchUps = new CatchUps(state.topics(), Map.of());
+        CatchUps catchUps = new CatchUps(state.topics(), new StoredLogs());
         state.brokers().forEach(catchUps::of);
         assertThat(Status.of(state).problems()).isNotEmpty();
         assertThat(StopCheck.of(state, new StopCheck.Nodes(List.of(), List.of("r1")), Set.of())
