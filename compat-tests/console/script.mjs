@@ -307,7 +307,7 @@ await check('the start page lists faults and repairs, and only if there are any'
 await check('moves show their progress, and the time left at their recent pace', async () => {
   const { show } = await open(503)
   const at = (movesTime, copiedBytes) =>
-    ({ brokers: [], folders: [], movesTime, moves: [{ topic: 'orders', partition: 0, adding: [4], removing: [1], totalBytes: 9000, copiedBytes }] })
+    ({ brokers: [], folders: [], movesTime, moveCount: 1, moves: [{ topic: 'orders', partition: 0, adding: [4], removing: [1], totalBytes: 9000, copiedBytes }] })
   const page = `{ const page = cluster(); page.add(${JSON.stringify(at(0, 1000))}); page }`
   match(show(page, at(5000, 2000)), /Copied 2.0 kB of 9.0 kB Time left 35 s/)
   match(show(page, at(5000, 1000)), /not catching up/)

@@ -26,8 +26,6 @@ import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.observe.lag.OwnQueues;
-import io.ottla.broker.observe.status.ClusterState;
-import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
@@ -96,9 +94,8 @@ final class Api {
     private final Supplier<Declarations> declarations;
     private final Metrics metrics;
     private final Writes writes;
-    private final Copies.Copy copy;
     private final Watch watch;
-    private final Checkups checkups;
+    private final StartPage startPage;
     private final SharedAnswers shared;
 
     /**
@@ -124,17 +121,15 @@ final class Api {
         this.metrics = own.metrics();
         this.writes = writes;
         this.clockMs = clockMs;
-        this.checkups = new Checkups(this::survey, threads, clockMs);
-        this.copy = copies.newCopy(checkups::forget);
+        Copies.Copy copy = copies.newCopy(this::forgetSurvey);
+        this.startPage = new StartPage(home, findings, this::mayRead, copy::isCut, threads, clockMs);
         this.watch = new Watch(home, own.metrics(), threads, clockMs, copy);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
     }
 
-    /** A survey takes nearly as much memory for the groups as the copy does. */
-    private ClusterState survey(Snapshot known) throws IOException, InterruptedException {
-        return Checkups.survey(
-                home, known, copy.isCut() ? Survey.Purpose.STATUS_WITHOUT_GROUPS : Survey.Purpose.STATUS);
+    private void forgetSurvey() {
+        startPage.forget();
     }
 
     /**
@@ -174,7 +169,7 @@ final class Api {
         // A parameter without effect, such as one against caches, must not make the console render a page again.
         String address = WITHOUT_PARAMETERS.contains(route.kind()) ? route.kind() + "/" + name : path + "?" + rawQuery;
         return switch (route.kind()) {
-            case "now" -> now(address);
+            case "now" -> startPage.render(watch.viewUnless(findings.isDiskHanging()), address);
             case "me" ->
                 alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
                         .toBytes();
@@ -340,30 +335,6 @@ final class Api {
         }
     }
 
-    /** A disk that hangs also holds up the watch. The start page then tells of the disk, beside the last view. */
-    private byte[] now(String address) throws Exception {
-        View view = watch.viewUnless(findings.isDiskHanging());
-        String key = findings.isDiskHanging().getAsBoolean() ? "hanging " + address : address;
-        return view.pages().get(key, () -> {
-            Findings own = findings.shownTo(view.snapshot().viewer(this::mayRead));
-            return Pages.now(view, conditions(view, own), own, home.brokerId());
-        });
-    }
-
-    private List<Condition> conditions(View view, Findings own) throws InterruptedException {
-        if (own.isDiskHanging()) {
-            return Condition.blind("A disk of this broker hangs: the broker's log names it");
-        }
-        if (!view.problem().isEmpty()) {
-            return Condition.blind(view.problem());
-        }
-        try {
-            return Condition.of(checkups.state(view.snapshot()), view.snapshot(), own, home.brokerId());
-        } catch (IOException e) {
-            return Condition.blind(Watch.NO_ANSWER + e.getMessage());
-        }
-    }
-
     @FunctionalInterface
     private interface Check {
         void with(ClusterClient client) throws IOException, Refusal;
@@ -473,7 +444,7 @@ final class Api {
         }
         JsonObject done = actions.apply(route, body, caller);
         watch.hurry();
-        checkups.forget();
+        startPage.forget();
         return done;
     }
 

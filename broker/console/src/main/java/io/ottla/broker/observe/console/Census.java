@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.observe.console.share.Copies;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -17,11 +18,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Asks the brokers for the facts that most pages of the console show. Rates come from a comparison with earlier
@@ -67,6 +68,13 @@ final class Census implements AutoCloseable {
     private final Map<Integer, Silence> unreachable = new TreeMap<>();
 
     private record Silence(String why, long untilMs) {}
+
+    /**
+     * @param ledBytes the sizes of the logs that the broker leads
+     * @param hasUnlisted true if the broker stores a topic that the metadata lacks
+     */
+    private record Stored(
+            Reply<List<Snapshot.Folder>> folders, Map<TopicPartition, Long> ledBytes, boolean hasUnlisted) {}
 
     Census(ClusterClient.Home home, Copies.Copy copy) {
         this.copy = copy;
@@ -193,14 +201,19 @@ final class Census implements AutoCloseable {
 
     private Map<TopicPartition, Long> ends(Map<Integer, List<TopicPartition>> leaders, long nowMs) {
         Map<TopicPartition, Long> ends = new HashMap<>();
-        leaders.forEach((leader, partitions) -> {
-            try {
-                ends.putAll(PartitionReads.offsets(client, Map.of(leader, partitions), PartitionReads.LATEST));
-            } catch (IOException e) {
-                unreachable.put(leader, new Silence(e.getMessage(), nowMs + SILENCE_MS));
-            }
-        });
+        visitEach(
+                        leaders.keySet(),
+                        nowMs,
+                        leader -> PartitionReads.offsetsAt(client, leader, leaders.get(leader), PartitionReads.LATEST))
+                .forEach(offsets -> ends.putAll(offsets.found()));
         return ends;
+    }
+
+    /** Returns the answers, and notes the brokers that give none. */
+    private <R> Collection<R> visitEach(Collection<Integer> brokers, long nowMs, BrokerCalls.Visit<R> visit) {
+        BrokerCalls.Round<R> round = client.visitEach(brokers, visit);
+        round.failures().forEach((id, e) -> unreachable.put(id, new Silence(e.getMessage(), nowMs + SILENCE_MS)));
+        return round.answers().values();
     }
 
     private List<Integer> reachable(MetadataResponse metadata) {
@@ -212,32 +225,46 @@ final class Census implements AutoCloseable {
 
     private void readSizes(MetadataResponse metadata, long nowMs) {
         var partitions = Topics.partitions(metadata);
+        Set<String> listed = metadata.topics().stream()
+                .map(MetadataResponse.MetadataResponseTopic::name)
+                .collect(Collectors.toSet());
         Map<TopicPartition, Long> newSizes = new HashMap<>();
         List<Snapshot.Folder> newFolders = new ArrayList<>();
-        Set<String> stored = new HashSet<>();
-        for (int broker : reachable(metadata)) {
-            try {
-                var reply = Nodes.folders(client, broker, null);
-                learnSight(reply);
-                reply.value().forEach(dir -> newFolders.add(folder(broker, dir)));
-                Nodes.logs(reply.value()).forEach(log -> {
-                    stored.add(log.partition().topic());
-                    var known = partitions.get(log.partition());
-                    if (!log.isFuture() && known != null && known.leaderId() == broker) {
-                        newSizes.put(log.partition(), log.bytes());
-                    }
-                });
-            } catch (IOException e) {
-                unreachable.put(broker, new Silence(e.getMessage(), nowMs + SILENCE_MS));
-            }
+        boolean hasUnlisted = false;
+        for (Stored stored : visitEach(reachable(metadata), nowMs, broker -> storedAt(broker, partitions, listed))) {
+            learnSight(stored.folders());
+            newFolders.addAll(stored.folders().value());
+            newSizes.putAll(stored.ledBytes());
+            hasUnlisted |= stored.hasUnlisted();
         }
         // A user who may describe the cluster is told of all logs, but only of the topics that this user may describe.
-        metadata.topics().forEach(topic -> stored.remove(topic.name()));
-        if (sight.equals(Snapshot.Sight.WHOLE_CLUSTER) && !stored.isEmpty()) {
+        if (sight.equals(Snapshot.Sight.WHOLE_CLUSTER) && hasUnlisted) {
             sight = Snapshot.Sight.SOME_TOPICS;
         }
         sizes = newSizes;
         folders = List.copyOf(newFolders);
+    }
+
+    /** Keeps little of a broker's answer, since all brokers together list each replica of the cluster. */
+    private Stored storedAt(
+            int broker, Map<TopicPartition, MetadataResponse.MetadataResponsePartition> partitions, Set<String> listed)
+            throws IOException {
+        var reply = Nodes.folders(client, broker, null);
+        Map<TopicPartition, Long> ledBytes = new HashMap<>();
+        Nodes.logs(reply.value()).forEach(log -> {
+            var known = partitions.get(log.partition());
+            if (!log.isFuture() && known != null && known.leaderId() == broker) {
+                ledBytes.put(log.partition(), log.bytes());
+            }
+        });
+        return new Stored(
+                reply.with(
+                        reply.value().stream().map(dir -> folder(broker, dir)).toList()),
+                ledBytes,
+                reply.value().stream()
+                        .flatMap(dir -> dir.topics().stream())
+                        .filter(topic -> !topic.partitions().isEmpty())
+                        .anyMatch(topic -> !listed.contains(topic.name())));
     }
 
     /** All brokers have the same access control lists. So one answer tells what all of them would say. */

@@ -85,6 +85,12 @@ record Snapshot(
         return new Snapshot(takenAtMs, clusterId, brokers, all, groups, folders, unreachable, groupsMissing, sight);
     }
 
+    long partitionCount() {
+        return topics.values().stream()
+                .mapToLong(topic -> topic.partitions().size())
+                .sum();
+    }
+
     /** The advertised address of a broker. */
     Optional<PeerAddress> addressOf(int brokerId) {
         return brokers.stream()

@@ -57,6 +57,9 @@ final class Watch {
      */
     private static final long CENSUS_INTERVAL_MS_MAX = 10_000;
 
+    /** Beyond 100,000 partitions, the interval grows again. So a wider cluster is no heavier load for this broker. */
+    private static final long PARTITIONS_PER_MS = 10;
+
     /** One census may have begun before a change, and the next before this broker has learnt of it. */
     private static final int CENSUSES_AFTER_CHANGE = 3;
 
@@ -213,7 +216,7 @@ final class Watch {
             }
             if (isCensusDue) {
                 long tookMs = clockMs.getAsLong() - nowMs;
-                censusDueMs = nowMs + censusIntervalMs(Math.min(tookMs, tookBeforeMs));
+                censusDueMs = nowMs + censusIntervalMs(Math.min(tookMs, tookBeforeMs), snapshot.partitionCount());
                 tookBeforeMs = tookMs;
             }
             view = view.next(snapshot, traffic.points(), traffic.errors(), problem);
@@ -223,8 +226,9 @@ final class Watch {
     }
 
     /** The time between the beginnings of two censuses, if one takes {@code tookMs}. */
-    static long censusIntervalMs(long tookMs) {
-        return Math.clamp(tookMs * REST_FACTOR, INTERVAL_MS, CENSUS_INTERVAL_MS_MAX);
+    static long censusIntervalMs(long tookMs, long partitions) {
+        return Math.clamp(
+                tookMs * REST_FACTOR, INTERVAL_MS, Math.max(CENSUS_INTERVAL_MS_MAX, partitions / PARTITIONS_PER_MS));
     }
 
     private void show(View view) {

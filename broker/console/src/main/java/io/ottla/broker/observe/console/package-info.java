@@ -7,7 +7,7 @@
  *                    │
  *                   Api           one for each user; one for all without logins
  *                    │
- *                    ├─ now ──► Checkups ──► the survey of ottla status
+ *                    ├─ now ──► StartPage ──► Checkups ──► the survey of ottla status
  *                    ├─ pages ──► Watch ──► Census ──┐
  *                    │              └─ Metrics       │
  *                    ├─ changes ──► Actions ─────────┤
@@ -30,7 +30,8 @@
  *
  * <p><b>Cost.</b> {@code Watch} takes a snapshot once a second, and all viewers with the same {@code Api} share it.
  * {@code Census} asks the brokers for offsets, sizes and groups. The interval between two censuses is 400 times the
- * duration of a census. For example, it is 4 s if a census takes 10 ms. Between two censuses, {@code Watch} asks each
+ * duration of a census. For example, it is 4 s if a census takes 10 ms. A census asks all brokers at
+ * once. Between two censuses, {@code Watch} asks each
  * second for the end offsets of topics whose pages are open. A page is rendered once for each snapshot. Viewers of the
  * same messages share one answer, too. Ten seconds after the last request, {@code Watch} ends and closes its
  * connections. Only a request for the start page leads to a survey.

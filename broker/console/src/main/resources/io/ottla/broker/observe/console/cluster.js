@@ -15,7 +15,7 @@ const measured = it => (it.moves ?? []).filter(move => move.copiedBytes !== null
 /** The time until the moves have caught up, at their pace since an earlier answer. */
 function timeLeft (it, earlier) {
   const left = new Map(measured(it).map(move => [moveKey(move), bytesLeft(move)]))
-  if (left.size < it.moves.length) return quiet('unknown')
+  if (left.size < it.moveCount) return quiet('unknown')
   if (earlier.movesTime === it.movesTime) return quiet('…')
   const gained = sum(measured(earlier), move => bytesLeft(move) - (left.get(moveKey(move)) ?? 0))
   return gained > 0 ? span(sum(it.moves, bytesLeft) / gained * (it.movesTime - earlier.movesTime)) : quiet('not catching up')
@@ -25,12 +25,13 @@ function moves (it, earlier = it) {
   if (!it.moves?.length) return h('p', { class: 'none' }, it.moves ? 'Nothing moves' : 'Unknown')
   const copied = all => `${bytes(sum(all, move => move.copiedBytes))} of ${bytes(sum(all, move => move.totalBytes))}`
   return [
-    figures(['Partitions', whole.format(it.moves.length)], ['Copied', copied(measured(it))], ['Time left', timeLeft(it, earlier)]),
+    figures(['Partitions', whole.format(it.moveCount)],
+      [it.moveCount > it.moves.length ? `Copied of the first ${whole.format(it.moves.length)}` : 'Copied', copied(measured(it))], ['Time left', timeLeft(it, earlier)]),
     table([['Topic', move => topicLink(move.topic)], ['Partition', move => move.partition, 'number'],
       ['To broker', move => move.adding.join(', ')], ['Away from', move => move.removing.join(', ')],
       ['Progress', move => bar(move.copiedBytes / move.totalBytes || 0, 'copied')],
       ['Copied', move => (move.copiedBytes === null ? quiet('unknown') : copied([move])), 'number']], it.moves.slice(0, MOVES_MAX), moveKey),
-    more(it.moves.length - MOVES_MAX, '')
+    more(it.moveCount - MOVES_MAX, '')
   ]
 }
 

@@ -99,10 +99,11 @@ class WatchTest {
     }
 
     @Test
-    void aSlowCensusIsRarerButNeverByMuch() {
-        assertThat(Watch.censusIntervalMs(1)).isEqualTo(1_000);
-        assertThat(Watch.censusIntervalMs(10)).isEqualTo(4_000);
-        assertThat(Watch.censusIntervalMs(150)).isEqualTo(10_000);
+    void aSlowCensusIsMuchRarerOnlyInAWideCluster() {
+        assertThat(Watch.censusIntervalMs(1, 10)).isEqualTo(1_000);
+        assertThat(Watch.censusIntervalMs(10, 1_000)).isEqualTo(4_000);
+        assertThat(Watch.censusIntervalMs(150, 100_000)).isEqualTo(10_000);
+        assertThat(Watch.censusIntervalMs(5_000, 500_000)).isEqualTo(50_000);
     }
 
     @Test

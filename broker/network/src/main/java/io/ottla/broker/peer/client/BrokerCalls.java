@@ -5,6 +5,9 @@ import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ApiMessages;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntFunction;
 
 /** Sends requests to brokers, and waits for the answers. Never called on an I/O loop or a shard. */
@@ -33,6 +36,26 @@ public interface BrokerCalls {
         R ask(BrokerCalls brokers) throws IOException;
     }
 
+    /** One or more requests to one of several brokers. */
+    interface Visit<R> {
+        R at(int brokerId) throws IOException;
+    }
+
+    /** What several brokers have answered, and why the others have not. Both are sorted by the broker's id. */
+    record Round<R>(SortedMap<Integer, R> answers, SortedMap<Integer, IOException> failures) {
+        Round() {
+            this(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        }
+
+        void add(int brokerId, Visit<R> visit) {
+            try {
+                answers.put(brokerId, visit.at(brokerId));
+            } catch (IOException e) {
+                failures.put(brokerId, e);
+            }
+        }
+    }
+
     /**
      * Sends a request in the newest version that both sides know.
      *
@@ -48,6 +71,13 @@ public interface BrokerCalls {
     /** Sends a request that changes something. After an exception, the change may have happened or not. */
     default <R> R askOnce(int brokerId, ApiMessage request, Class<R> answer) throws IOException {
         return answer.cast(send(brokerId, new Call(ApiKey.find(request.apiKey()), version -> request, false)));
+    }
+
+    /** Visits these brokers. The visits may run at once, so each asks only its own broker, and never for Metadata. */
+    default <R> Round<R> visitEach(Collection<Integer> brokerIds, Visit<R> visit) {
+        Round<R> round = new Round<>();
+        brokerIds.forEach(id -> round.add(id, visit));
+        return round;
     }
 
     /** The same calls, with this broker in the place of {@link #ANY}. */

@@ -6,7 +6,15 @@ import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -83,6 +91,35 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
     /** The same calls, but a larger answer ends in a {@link SkippedAnswerException}, and takes no memory. */
     public BrokerCalls skippingAnswersAbove(long bytes) {
         return (brokerId, call) -> connections.sendSkippingAbove(Math.max(0, bytes), addressOf(brokerId), call);
+    }
+
+    /** Visits the brokers at once, so that a whole zone of silent ones costs a single timeout. */
+    @Override
+    public <R> Round<R> visitEach(Collection<Integer> brokerIds, Visit<R> visit) {
+        Round<R> round = new Round<>();
+        // Brokers that advertise the same address by mistake share a connection.
+        Map<PeerAddress, List<Integer>> byAddress = new HashMap<>();
+        for (int id : brokerIds) {
+            try {
+                byAddress
+                        .computeIfAbsent(addressOf(id), unused -> new ArrayList<>())
+                        .add(id);
+            } catch (IOException notRunning) {
+                round.failures().put(id, notRunning);
+            }
+        }
+        List<Future<?>> visits = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            byAddress
+                    .values()
+                    .forEach(ids -> visits.add(threads.submit(() -> ids.forEach(id -> round.add(id, visit)))));
+        }
+        for (Future<?> ended : visits) {
+            if (ended.state() == Future.State.FAILED) {
+                throw new IllegalStateException(ended.exceptionNow());
+            }
+        }
+        return round;
     }
 
     private PeerAddress addressOf(int brokerId) throws IOException {

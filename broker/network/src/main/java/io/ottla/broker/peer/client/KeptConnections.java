@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps one connection to each address, and learns the brokers' addresses from the answers. For use by one thread. */
+/**
+ * Keeps one connection to each address, and learns the brokers' addresses from the answers. For use by one thread. Only
+ * requests to different addresses may overlap, if none of them is Metadata.
+ */
 public final class KeptConnections implements AutoCloseable {
     private final Dialer dialer;
-    private final Map<PeerAddress, BrokerConnection> open = new LinkedHashMap<>();
+    private final Map<PeerAddress, BrokerConnection> open = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<Integer, PeerAddress> running = new TreeMap<>();
 
     /** Connects, with the user's TLS and login. */

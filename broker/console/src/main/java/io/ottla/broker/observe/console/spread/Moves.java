@@ -7,44 +7,51 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Tells the progress of moves, by comparing the sizes of new replicas with those of old ones. */
 public final class Moves {
     private static final long UNKNOWN = -1;
+    private static final int ROWS_MAX = 1_000;
 
     /** For each broker that has answered, the sizes of its logs. */
-    private final Map<Integer, Map<TopicPartition, Long>> sizes = new HashMap<>();
+    private final Map<Integer, Map<TopicPartition, Long>> sizes;
 
-    private Moves() {}
+    private Moves(Map<Integer, Map<TopicPartition, Long>> sizes) {
+        this.sizes = sizes;
+    }
 
-    /** Adds the field {@code moves} to a page. Asks only the brokers that take part in a move. */
+    /** Adds the number of moves to a page, and the first of them. Asks each broker only about the moves that it has. */
     public static JsonObject addTo(
             JsonObject page, Reply<Map<TopicPartition, OngoingPartitionReassignment>> moving, BrokerCalls brokers) {
         if (!moving.isOk()) {
             return page.putNull("moves");
         }
         Map<TopicPartition, OngoingPartitionReassignment> all = moving.value();
-        Moves moves = new Moves();
-        all.values().stream()
-                .flatMap(move -> move.replicas().stream())
-                .distinct()
-                .forEach(id -> moves.readSizes(brokers, id, all.keySet()));
-        return page.put("moves", all.keySet(), partition -> moves.toJson(partition, all.get(partition)));
+        List<TopicPartition> shown = all.keySet().stream().limit(ROWS_MAX).toList();
+        Map<Integer, List<TopicPartition>> byBroker = new HashMap<>();
+        for (TopicPartition partition : shown) {
+            for (int id : all.get(partition).replicas()) {
+                byBroker.computeIfAbsent(id, unused -> new ArrayList<>()).add(partition);
+            }
+        }
+        // The moves to a silent broker are shown without their progress.
+        Moves moves = new Moves(brokers.visitEach(byBroker.keySet(), id -> sizesAt(brokers, id, byBroker.get(id)))
+                .answers());
+        return page.put("moveCount", all.size())
+                .put("moves", shown, partition -> moves.toJson(partition, all.get(partition)));
     }
 
-    private void readSizes(BrokerCalls brokers, int id, Set<TopicPartition> moving) {
-        try {
-            var folders = Nodes.folders(brokers, id, moving).value();
-            if (!folders.isEmpty()) {
-                sizes.put(id, Nodes.sizes(folders));
-            }
-        } catch (IOException silent) {
-            // The moves to this broker are shown without their progress.
+    private static Map<TopicPartition, Long> sizesAt(BrokerCalls brokers, int id, List<TopicPartition> moving)
+            throws IOException {
+        var folders = Nodes.folders(brokers, id, moving).value();
+        if (folders.isEmpty()) {
+            throw new IOException("broker " + id + " describes no log directory");
         }
+        return Nodes.sizes(folders);
     }
 
     private JsonObject toJson(TopicPartition partition, OngoingPartitionReassignment move) {
