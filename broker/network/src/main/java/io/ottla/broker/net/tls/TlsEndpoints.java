@@ -2,45 +2,33 @@ package io.ottla.broker.net.tls;
 
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The TLS of a node's listeners. A pool of threads runs the handshakes. Another thread reads the key and certificate
+ * The TLS of a node's listeners. Each has {@link HandshakeThreads} of its own, so that no crowd of clients
+ * delays the handshakes of controllers. Another thread reads the key and certificate
  * files every few seconds. When they have changed, new connections use the new keys and certificates. Kubernetes
  * replaces these files behind symbolic links, where a file watcher would miss the change.
  */
 public final class TlsEndpoints implements AutoCloseable {
     private static final long LOOK_INTERVAL_MS = 2_000;
-    private static final long IDLE_S = 10;
 
     private final Map<String, TlsEndpoint> byListener = new LinkedHashMap<>();
-    private final ExecutorService handshakes;
+    private final List<HandshakeThreads> handshakes = new ArrayList<>();
     private final ScheduledExecutorService stores =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "ottla-tls-stores"));
 
-    private TlsEndpoints() {
-        int threads = Runtime.getRuntime().availableProcessors();
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> daemon(task, "ottla-tls-handshake"));
-        pool.allowCoreThreadTimeOut(true);
-        handshakes = pool;
-    }
+    private TlsEndpoints() {}
 
     private static Thread daemon(Runnable task, String name) {
         Thread thread = new Thread(task, name);
@@ -53,7 +41,9 @@ public final class TlsEndpoints implements AutoCloseable {
         TlsEndpoints opened = new TlsEndpoints();
         try {
             for (TlsSettings each : settings) {
-                opened.byListener.put(each.listener(), TlsEndpoint.open(each, opened.handshakes));
+                var threads = new HandshakeThreads(Runtime.getRuntime().availableProcessors(), System::nanoTime);
+                opened.handshakes.add(threads);
+                opened.byListener.put(each.listener(), TlsEndpoint.open(each, threads));
             }
         } catch (TlsException | RuntimeException e) {
             opened.close();
@@ -115,6 +105,6 @@ public final class TlsEndpoints implements AutoCloseable {
     @Override
     public void close() {
         stores.shutdownNow();
-        handshakes.shutdown();
+        handshakes.forEach(HandshakeThreads::shutdown);
     }
 }
