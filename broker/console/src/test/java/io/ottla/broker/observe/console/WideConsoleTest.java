@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -75,6 +76,15 @@ class WideConsoleTest {
         Map<String, Long> small = workAt(6, 500, trouble);
         workAt(60, 5_000, trouble)
                 .forEach((name, work) -> assertThat(work).as(name).isLessThan(20 * small.get(name)));
+    }
+
+    /** With their replicas, they are more than the million elements that a request may have. */
+    @Test
+    void aClientReadsTheListOfManyPartitions() throws IOException {
+        try (LightBrokers brokers = new LightBrokers(3, 160_000, Trouble.NONE);
+                ClusterClient client = new ClusterClient(brokers.home(), 100_000)) {
+            assertThat(Topics.all(client).topics()).hasSize(160_000 / LightCluster.TOPIC_PARTITIONS);
+        }
     }
 
     @Test

@@ -47,7 +47,7 @@ record AgreedReplicas(KeptConnections.Dialer dialer) {
                 stopped.add(position.member().id());
             } else if (!hasNewest || position.offset().getAsLong() < 0) {
                 try {
-                    agreed = narrowed(agreed, viewOf(position.member()));
+                    agreed = narrowed(agreed, viewOf(position.member(), positions.size()));
                     hasNewest = true;
                 } catch (IOException | MalformedMessage hasJustStopped) {
                     stopped.add(position.member().id());
@@ -57,8 +57,9 @@ record AgreedReplicas(KeptConnections.Dialer dialer) {
         return stopped.isEmpty() ? agreed : narrowed(agreed, (partition, id) -> !stopped.contains(id));
     }
 
-    private BiPredicate<Partition, Integer> viewOf(Entry.Member member) throws IOException {
+    private BiPredicate<Partition, Integer> viewOf(Entry.Member member, int brokers) throws IOException {
         try (BrokerConnection broker = dialer.connect(member.address())) {
+            broker.waitAtLeast(Survey.listTimeoutMs(brokers));
             var known = Topics.partitions(Topics.all(broker));
             return (partition, id) -> !known.containsKey(partition.name())
                     || known.get(partition.name()).isrNodes().contains(id);

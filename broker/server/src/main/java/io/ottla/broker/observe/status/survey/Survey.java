@@ -57,6 +57,8 @@ public final class Survey {
     /** A healthy voter fetches four times in this time. */
     private static final long VOTERS_PATIENCE_MS = 2_000;
 
+    private static final int LIST_MS_PER_BROKER = 200;
+
     private final KeptConnections.Dialer dialer;
     private final Entry entry;
     private final Purpose purpose;
@@ -86,8 +88,7 @@ public final class Survey {
     public ClusterState take() throws IOException, InterruptedException {
         long nowMs = clock.nowMs();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<TopicSurvey> described =
-                    threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
+            Future<TopicSurvey> described = threads.submit(this::topics);
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
             Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(() -> moves(quorum));
             Future<Boolean> hidesTransactions = threads.submit(() -> purpose != Purpose.STOP && hidesTransactions());
@@ -149,6 +150,18 @@ public final class Survey {
                     ? failure
                     : new IOException(e.getCause().getMessage(), e.getCause());
         }
+    }
+
+    private TopicSurvey topics() throws IOException {
+        try (BrokerConnection broker = dialer.connect(entry.address())) {
+            broker.waitAtLeast(listTimeoutMs(entry.members().size()));
+            return TopicSurvey.ask(broker, gaps::add);
+        }
+    }
+
+    /** A broker needs seconds to list the partitions of a hundred brokers. */
+    static int listTimeoutMs(int brokers) {
+        return brokers * LIST_MS_PER_BROKER;
     }
 
     private <R> R askEntry(BrokerCalls.Question<R> question) throws IOException {
