@@ -69,7 +69,7 @@ public record ClusterState(
 
     /** The words of a broker about its disk that hangs. Others pass them on, since it may not answer itself. */
     public Optional<String> hangOf(int id) {
-        return brokers.stream()
+        return witnesses()
                 .flatMap(broker -> broker.signAbout(id, Sign.Type.DISK_HANGS).stream())
                 .map(Sign::detail)
                 .findFirst();
@@ -84,10 +84,15 @@ public record ClusterState(
 
     /** The brokers that say that they cannot reach this one. A fenced broker is no witness, since it may be cut off. */
     public List<Broker> missing(int id) {
-        return brokers.stream()
+        return witnesses()
                 .filter(broker -> broker.presence() != Presence.DOWN)
                 .filter(broker -> broker.signAbout(id, Sign.Type.UNREACHED).isPresent())
                 .toList();
+    }
+
+    /** The rules ask about each broker in turn, and most brokers have no sign. */
+    private Stream<Broker> witnesses() {
+        return brokers.stream().filter(broker -> !broker.signs().isEmpty());
     }
 
     public boolean seesAllTopics() {
