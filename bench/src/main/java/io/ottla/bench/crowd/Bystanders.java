@@ -105,10 +105,10 @@ final class Bystanders implements AutoCloseable {
         Histogram writes = writesMs.getIntervalHistogram();
         int elections = controllerEpoch() - controllerEpoch;
         int leaderChanges = leaderEpochs() - leaderEpochs;
-        report.add("p99 of a producer's writes, ms", writes.getValueAtPercentile(99));
-        report.add("slowest write, ms", writes.getMaxValue());
+        report.add("p99 of a producer's writes, ms", (double) writes.getValueAtPercentile(99));
+        report.add("slowest write, ms", (double) writes.getMaxValue());
         report.add("failed writes", failedWrites.get());
-        report.add("slowest new connection to the controller, ms", slowestConnectMs.get());
+        report.add("slowest new connection to the controller, ms", (double) slowestConnectMs.get());
         report.add("elections of a controller", elections);
         report.add("changes of partitions' leaders", leaderChanges);
         return failedWrites.get() == 0 && elections == 0 && leaderChanges == 0;

@@ -80,7 +80,7 @@ final class Reconnects {
         ofRound.add(
                 "time until the last client is in, s",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 1e3);
-        ofRound.add("clients left out", leftOut);
+        ofRound.add("clients left out", (double) leftOut);
         ofRound.add("failed attempts", failedAttempts.get());
         ofRound.add("CPU time of the nodes, s", (Nodes.usageOf(cluster).cpuMs() - before.cpuMs()) / 1e3);
         return leftOut == 0;

@@ -51,7 +51,10 @@ final class LightBrokers implements AutoCloseable {
 
     ClusterClient.Home home() {
         return new ClusterClient.Home(
-                0, new InetSocketAddress(LightCluster.HOST, ports.getFirst().getLocalPort()), new LongAdder());
+                0,
+                new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), ports.getFirst().getLocalPort()),
+                new LongAdder());
     }
 
     private void accept(int broker) {
@@ -75,7 +78,8 @@ final class LightBrokers implements AutoCloseable {
                 ByteBuffer response = answer(broker, request);
                 requests.increment();
                 bytes.add(request.capacity() + (long) response.remaining());
-                client.getOutputStream().write(response.array(), response.position(), response.remaining());
+                client.getOutputStream()
+                        .write(response.array(), response.arrayOffset() + response.position(), response.remaining());
             }
         } catch (IOException | InterruptedException hasEnded) {
             // The client has left, or the test is over.

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Computes the steps of one listener's handshakes, the newest first. A handshake has several steps, and a time limit. In
- * the order of arrival, a crowd's handshakes would advance together, time out together, and begin again. This way, each
- * gets done or costs little, and a node that connects meanwhile does not wait behind the crowd. Thread-safe.
+ * the order of arrival, a crowd's handshakes would advance together, time out together, and begin again. This way, the
+ * newest get done, and a node that connects meanwhile does not wait behind the crowd. Thread-safe.
  */
 final class HandshakeThreads implements Executor {
     private static final long IDLE_S = 10;
