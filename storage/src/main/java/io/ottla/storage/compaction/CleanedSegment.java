@@ -103,7 +103,7 @@ final class CleanedSegment {
             segment.noteAppended(
                     LegacyMessage.headerOf(view.wrap(batches, at)), plan.rules().indexIntervalBytes());
         }
-        new SegmentPages(segment).writebackOfLast(size).run();
+        new SegmentPages(segment).wroteHistory(size);
     }
 
     /** Writes the remaining batches. Returns false if the disk had no room for all. */

@@ -41,9 +41,14 @@ final class LinuxPageCache implements PageCache {
     }
 
     @Override
+    public void startWriteback(Path file, long from, long to) {
+        PageAdvice.startWriteback(file, from, to - from);
+    }
+
+    @Override
     public void wroteHistory(Path file, long from, long to) {
         if (PageCache.completesChunk(from, to)) {
-            PageAdvice.startWriteback(file, startOfChunk(from), startOfChunk(to) - startOfChunk(from));
+            startWriteback(file, startOfChunk(from), startOfChunk(to));
             readHistory(file, from, to);
         }
     }

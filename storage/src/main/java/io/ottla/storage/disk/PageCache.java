@@ -33,6 +33,9 @@ public interface PageCache {
     /** Notes pages that are evicted once history has more than its share of the memory. May wait for the disk. */
     default void readHistory(Path file, long from, long to) {}
 
-    /** Like {@link #readHistory}, and starts to write the pages back. That does not make them durable. */
+    /** Starts to write dirty pages back. That does not make them durable. May wait for the disk. */
+    default void startWriteback(Path file, long from, long to) {}
+
+    /** Does {@link #startWriteback} and {@link #readHistory} for the chunks that a write has completed. */
     default void wroteHistory(Path file, long from, long to) {}
 }

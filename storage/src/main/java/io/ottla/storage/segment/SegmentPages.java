@@ -1,9 +1,9 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.WrittenRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 
 /** The files of a segment in the {@link PageCache}. Used by the segment's thread. */
 public record SegmentPages(LogSegment segment) {
@@ -47,12 +47,14 @@ public record SegmentPages(LogSegment segment) {
         pages().readHistory(segment.file().path(), from, to);
     }
 
-    /** Returns {@link PageCache#wroteHistory} for the segment's last bytes, as a task for any thread. */
-    public Runnable writebackOfLast(int bytes) {
-        PageCache pages = pages();
-        Path path = segment.file().path();
-        long end = segment.sizeBytes();
-        return () -> pages.wroteHistory(path, end - bytes, end);
+    /** Calls {@link PageCache#wroteHistory} for the segment's last bytes. */
+    public void wroteHistory(int bytes) {
+        pages().wroteHistory(segment.file().path(), segment.sizeBytes() - bytes, segment.sizeBytes());
+    }
+
+    /** The steps of the log file that were completed since it had this size. */
+    public WrittenRange writtenSince(int sizeBefore) {
+        return WrittenRange.of(pages(), segment.file().path(), sizeBefore, segment.sizeBytes());
     }
 
     private boolean lacksIndex() {

@@ -1,7 +1,7 @@
 package io.ottla.storage.log.append;
 
 import io.ottla.storage.Invariant;
-import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.environment.StagedBatches;
@@ -162,9 +162,8 @@ public final class LogWriter {
         cacheClock.passed(bytes);
         log.cached.noteWritten(log.logEndOffset(), cacheClock.age());
         log.justUsed.noteWritten(log.logEndOffset(), log.environment.moment());
-        if (PageCache.completesChunk(sizeBefore, active.sizeBytes())) {
-            Runnable writeback = new SegmentPages(active).writebackOfLast(bytes);
-            log.environment.writebacks().offer(log.partition, Math.max(bytes, PageCache.CHUNK_BYTES), writeback);
+        if (WrittenRange.completesStep(sizeBefore, active.sizeBytes())) {
+            log.environment.writebacks().offer(log.partition, new SegmentPages(active).writtenSince(sizeBefore));
         }
         log.noteWritten(endOffset);
         log.checkOffsets(flusher.recoveryPoint());

@@ -4,6 +4,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.log.SpaceReserve;
@@ -34,14 +35,14 @@ public final class LogEnvironment {
 
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
     private DiskJobs jobs;
-    private Writebacks writebacks = (partition, bytes, writeback) -> {};
+    private Writebacks writebacks = (partition, range) -> {};
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
 
-    /** Gets a task whenever a log has written whole chunks. It runs the task if they are history. */
+    /** Decides when the kernel writes back what logs have appended. */
     @FunctionalInterface
     public interface Writebacks {
-        void offer(TopicPartition partition, int bytes, Runnable writeback);
+        void offer(TopicPartition partition, WrittenRange range);
     }
 
     /** An environment with defaults for the reserve and the size of the page cache. */

@@ -268,7 +268,7 @@ public final class SegmentRepair {
             producers.apply(written, header, position);
             writtenOffset = header.nextOffset();
         }
-        new SegmentPages(written).writebackOfLast(bytes).run();
+        new SegmentPages(written).wroteHistory(bytes);
         nextOffset = Math.max(nextOffset, writtenOffset);
     }
 

@@ -2,7 +2,9 @@ package io.ottla.storage.disk.sim;
 
 import io.ottla.storage.disk.PageCache;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** A page cache that holds everything but the files that a test has evicted. Any read brings a whole file back. */
@@ -11,6 +13,7 @@ public final class SimulatedPages implements PageCache {
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
+    private final List<Long> writebacks = new ArrayList<>();
 
     public void evict(Path file) {
         evicted.add(file);
@@ -30,6 +33,16 @@ public final class SimulatedPages implements PageCache {
 
     public long writtenHistoryBytes() {
         return writtenHistoryBytes;
+    }
+
+    /** The size of each writeback of fresh records so far. */
+    public List<Long> writebacks() {
+        return List.copyOf(writebacks);
+    }
+
+    @Override
+    public void startWriteback(Path file, long from, long to) {
+        writebacks.add(to - from);
     }
 
     @Override

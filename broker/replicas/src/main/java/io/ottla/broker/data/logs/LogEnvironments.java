@@ -53,7 +53,7 @@ public final class LogEnvironments {
     /** An environment for the copy of a log that moves to another data folder. */
     LogEnvironment ofCopy() {
         LogEnvironment environment = create(OPEN_FILES_OF_A_COPY);
-        environment.useWritebacks((partition, bytes, writeback) -> writeback.run());
+        environment.useWritebacks((partition, range) -> range.wroteHistory());
         return environment;
     }
 

@@ -2,6 +2,8 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.log.environment.LogEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -10,26 +12,30 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Has the kernel write back what replicas copy while they are out of sync, and slows them if the disk lags behind.
- * Dirty pages would otherwise pile up until the kernel blocks all writers, or a roll's fsync takes the disk for seconds.
- * Owned by the shard.
+ * Has the kernel write back what a shard's logs append. Dirty pages would otherwise pile up until the kernel blocks all
+ * writers, or a roll's fsync takes the disk for seconds. Owned by the shard.
+ *
+ * <p>Fresh records go to a {@link SteadyWriteback}. What a replica copies while it is out of sync is history: each chunk
+ * is written back at once, and the copy is slowed if the disk lags behind.
  */
 final class WriteBehind implements LogEnvironment.Writebacks {
     /** The copies pause when an eighth of the page cache waits, which is before Linux blocks writers. */
     private static final int CACHE_PER_BACKLOG = 8;
 
+    /** With 24 GiB of memory, 12 MiB of a node's fresh records wait in each log directory. */
+    private static final int CACHE_PER_FRESH = 1024;
+
     private final PartitionTable table;
 
-    /** The folders at work. Each takes one thread at a time. */
+    /** The folders at work on history. Each takes one thread at a time. */
     private final Map<Path, Backlog> backlogs = new HashMap<>();
 
+    private final Map<Path, SteadyWriteback> fresh = new HashMap<>();
     private boolean isStopped;
-
-    private record Writeback(int bytes, Runnable task) {}
 
     private static final class Backlog {
         /** The first one runs. */
-        private final Queue<Writeback> writebacks = new ArrayDeque<>();
+        private final Queue<WrittenRange> writebacks = new ArrayDeque<>();
 
         private long bytes;
     }
@@ -39,18 +45,39 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     }
 
     @Override
-    public void offer(TopicPartition name, int bytes, Runnable writeback) {
+    public void offer(TopicPartition name, WrittenRange range) {
         Partition partition = table.online(name);
-        if (isStopped || partition == null || partition.leadership().inSync()) {
+        if (isStopped || partition == null) {
             return;
         }
         Path dir = FolderPaces.dirOf(partition);
+        if (partition.leadership().inSync()) {
+            fresh.computeIfAbsent(dir, this::newSteadyWriteback).add(range);
+        } else if (PageCache.completesChunk(range.from(), range.to())) {
+            addHistory(partition, dir, range);
+        }
+    }
+
+    private SteadyWriteback newSteadyWriteback(Path dir) {
+        return new SteadyWriteback(
+                cachedBytes() / CACHE_PER_FRESH, table.shard(), table.disk().forHistory(dir));
+    }
+
+    private long cachedBytes() {
+        return table.environment().cacheClock().cachedBytes();
+    }
+
+    private static long chunkBytesOf(WrittenRange range) {
+        return Math.max(range.bytes(), PageCache.CHUNK_BYTES);
+    }
+
+    private void addHistory(Partition partition, Path dir, WrittenRange range) {
         Backlog backlog = backlogs.computeIfAbsent(dir, any -> new Backlog());
-        backlog.writebacks.add(new Writeback(bytes, writeback));
-        backlog.bytes += bytes;
+        backlog.writebacks.add(range);
+        backlog.bytes += chunkBytesOf(range);
         if (backlog.writebacks.size() == 1) {
             runFirst(dir, backlog);
-        } else if (backlog.bytes > table.environment().cacheClock().cachedBytes() / CACHE_PER_BACKLOG) {
+        } else if (backlog.bytes > cachedBytes() / CACHE_PER_BACKLOG) {
             partition.log().share().noteCongested();
         }
     }
@@ -61,14 +88,15 @@ final class WriteBehind implements LogEnvironment.Writebacks {
             return;
         }
         ShardMessage next = turn -> {
-            backlog.bytes -= backlog.writebacks.remove().bytes();
+            backlog.bytes -= chunkBytesOf(backlog.writebacks.remove());
             runFirst(dir, backlog);
         };
-        Runnable task = backlog.writebacks.element().task();
+        Runnable task = backlog.writebacks.element()::wroteHistory;
         table.disk().forHistory(dir).submit(task, outcome -> table.shard().sendEvenIfFull(next));
     }
 
     void stop() {
         isStopped = true;
+        fresh.values().forEach(SteadyWriteback::stop);
     }
 }

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Only the records of a replica that catches up are written back early. Its shard has 64 MiB of page cache. */
+/** Tests when the kernel is told to write records back. A shard has 64 MiB of page cache. */
 class WriteBehindTest {
     private static final int MIB = 1 << 20;
 
@@ -29,13 +29,7 @@ class WriteBehindTest {
         broker.settle();
         Partition partition = broker.partition("topic", 0);
         for (int offset = 0; offset < 12; offset++) {
-            ByteBuffer batch = new BatchBuilder()
-                    .baseOffset(offset)
-                    .leaderEpoch(1)
-                    .append(broker.nowMs(), null, new byte[MIB])
-                    .build();
-            partition.log().stage(batch, AppendOrigin.REPLICATION, 1, broker.nowMs());
-            partition.log().write();
+            append(partition, offset, MIB);
         }
         return partition;
     }
@@ -51,11 +45,23 @@ class WriteBehindTest {
     }
 
     @Test
-    void freshRecordsAreLeftToTheKernel() {
+    void freshRecordsAreWrittenBackElsewhereAndNeverPause() {
         Partition partition = copy12Mib(List.of(1, 2));
 
+        assertThat(broker.disk.pages().writebacks()).isEmpty();
         assertThat(partition.log().share().spend(MIB)).isZero();
         broker.settle();
+        assertThat(broker.disk.pages().writebacks()).containsExactly(1L * MIB, 11L * MIB);
         assertThat(broker.disk.pages().writtenHistoryBytes()).isZero();
+    }
+
+    private void append(Partition partition, long offset, int bytes) {
+        ByteBuffer batch = new BatchBuilder()
+                .baseOffset(offset)
+                .leaderEpoch(1)
+                .append(broker.nowMs(), null, new byte[bytes])
+                .build();
+        partition.log().stage(batch, AppendOrigin.REPLICATION, 1, broker.nowMs());
+        partition.log().write();
     }
 }
