@@ -395,7 +395,7 @@ final class PeerConnection {
             throw new MalformedMessage("nothing was asked");
         }
         int version = call.commonVersions(open.versions().of(call.call().api())).highest();
-        WireReader in = new WireReader(frame).takingNullBytes();
+        WireReader in = ResponseReaders.of(frame);
         ResponseHeader header =
                 ResponseHeader.read(in, HeaderVersions.response(call.call().api(), version));
         if (header.correlationId() != call.correlation()) {

@@ -2,6 +2,7 @@ package io.ottla.broker.peer.client;
 
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.peer.ResponseReaders;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -41,13 +42,6 @@ import javax.net.ssl.SSLSocket;
 public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
-
-    /** A structure in a list takes about as much heap as this many brokers' ids. */
-    private static final int STRUCTURE_COST = 8;
-
-    /** A million structures, or about a third of the heap if that is more. A partition with three replicas costs 14. */
-    private static final long COST_MAX =
-            Math.max(STRUCTURE_COST << 20, Runtime.getRuntime().maxMemory() / 64);
 
     /** Two line ends. With them in the request, a server for HTTP answers at once, and does not wait for more. */
     private static final int CORRELATION_ID = 0x0D0A0D0A;
@@ -216,17 +210,10 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         if (size < 0 || size > ANSWER_BYTES_MAX) {
             throw new IOException("a broker's answer to " + api.apiName() + " cannot have " + size + " bytes");
         }
-        WireReader answer = new WireReader(read(size, api), COST_MAX, BrokerConnection::costOf).takingNullBytes();
+        WireReader answer = ResponseReaders.of(read(size, api));
         answerBytes.add(Integer.BYTES + (long) size);
         ResponseHeader.read(answer, HeaderVersions.response(api, version));
         return ApiMessages.readResponse(api.id(), answer, version);
-    }
-
-    private static int costOf(String list) {
-        return switch (list) {
-            case "replicaNodes", "isrNodes", "offlineReplicas", "replicas", "addingReplicas", "removingReplicas" -> 1;
-            default -> STRUCTURE_COST;
-        };
     }
 
     /** Lengthens the wait for each further answer. */
