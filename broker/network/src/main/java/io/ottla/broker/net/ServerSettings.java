@@ -11,6 +11,14 @@ import java.util.Map;
  */
 public record ServerSettings(
         int ioThreads, Sockets sockets, Connections connections, Requests requests, int ioThreadsMin) {
+    private static final String BACKLOG_KEY = "socket.listen.backlog.size";
+
+    /**
+     * Linux's default limit. Kafka's 50 suit a thread that only accepts, while an I/O loop accepts between its other work. A
+     * client that finds the queue full loses seconds.
+     */
+    private static final int BACKLOG = 4_096;
+
     private static final int STOCK_BUFFER_BYTES = 102_400;
     private static final int STOCK_THREADS = 3;
 
@@ -28,7 +36,7 @@ public record ServerSettings(
                 new Sockets(
                         values.intValue("socket.send.buffer.bytes"),
                         receiveBufferBytes(values),
-                        values.intValue("socket.listen.backlog.size")),
+                        given.containsKey(BACKLOG_KEY) ? values.intValue(BACKLOG_KEY) : BACKLOG),
                 connections,
                 new Requests(values.intValue("socket.request.max.bytes"), values.longValue("queued.max.request.bytes")),
                 ioThreads(threads, isGiven, 1));

@@ -126,11 +126,11 @@ class BoringSslTest {
     /** The record of one byte is too short for a hello, so Java waits for the next record. */
     @ParameterizedTest
     @ValueSource(bytes = {1, 100})
-    void anUnfinishedHelloHasTenSecondsInAll(byte recordBytes) throws Exception {
+    void anUnfinishedHelloHasThirtySecondsInAll(byte recordBytes) throws Exception {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         channel.pipeline().addLast(new AcceptedTls(open(), () -> {}));
-        channel.advanceTimeBy(9, TimeUnit.SECONDS);
+        channel.advanceTimeBy(29, TimeUnit.SECONDS);
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 3, 0, recordBytes, 1}));
         assertThat(channel.isOpen()).isTrue();
 

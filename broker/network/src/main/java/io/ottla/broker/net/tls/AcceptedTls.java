@@ -35,7 +35,7 @@ public final class AcceptedTls extends ByteToMessageDecoder {
         Runnable giveUp = () -> {
             var unused = context.close();
         };
-        deadline = context.executor().schedule(giveUp, TlsEndpoint.HANDSHAKE_MS, TimeUnit.MILLISECONDS);
+        deadline = context.executor().schedule(giveUp, TlsEndpoint.CLIENT_HANDSHAKE_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class HandshakeThreads implements Executor {
     @Override
     public void execute(Runnable work) {
         long nowNs = steadyNs.getAsLong();
-        long limitNs = TimeUnit.MILLISECONDS.toNanos(TlsEndpoint.HANDSHAKE_MS);
+        long limitNs = TimeUnit.MILLISECONDS.toNanos(TlsEndpoint.CLIENT_HANDSHAKE_MS);
         while (waiting.peekLast() instanceof Step oldest && nowNs - oldest.sinceNs() > limitNs) {
             waiting.removeLastOccurrence(oldest);
         }

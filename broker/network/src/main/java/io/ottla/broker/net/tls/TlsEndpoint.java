@@ -29,8 +29,11 @@ import org.slf4j.LoggerFactory;
 public final class TlsEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(TlsEndpoint.class);
 
-    /** The time limit for a handshake. */
+    /** The time limit for a handshake that this node begins, or that an HTTP port accepts. */
     static final long HANDSHAKE_MS = 10_000;
+
+    /** The same for Kafka's clients, which wait this long by default. In a crowd, an earlier end only causes retries. */
+    static final long CLIENT_HANDSHAKE_MS = 30_000;
 
     /**
      * The highest number of bytes that Java encrypts in one record of TLS 1.3. If Netty offered more, it would have to

@@ -23,7 +23,7 @@ class HandshakeThreadsTest {
         threads.execute(isFree::acquireUninterruptibly);
         for (String step : List.of("timed out", "old", "new")) {
             threads.execute(() -> done.add(step));
-            nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(TlsEndpoint.HANDSHAKE_MS * 2 / 3));
+            nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(TlsEndpoint.CLIENT_HANDSHAKE_MS * 2 / 3));
         }
         assertThat(threads.waitingCount()).isEqualTo(2);
         isFree.release();
