@@ -24,6 +24,7 @@ final class LeaderSession {
     private static final int FIRST_EPOCH = 0;
 
     private final FollowSettings settings;
+    /** Partitions that have just had records come last. Without a session, that gives each its turn. */
     private final Map<ReplicaId, CopiedPartition> wanted = new LinkedHashMap<>();
     /** The partitions that the next request must name. */
     private final Set<ReplicaId> changed = new LinkedHashSet<>();
@@ -59,7 +60,9 @@ final class LeaderSession {
     /** Adds a partition, or notes that its position may have changed. A new high watermark alone does not change it. */
     void include(CopiedPartition copied) {
         ReplicaId replica = copied.partition().id();
-        if (wanted.put(replica, copied) != copied || copied.hasNews()) {
+        if (wanted.get(replica) != copied || copied.hasNews()) {
+            wanted.remove(replica);
+            wanted.put(replica, copied);
             changed.add(replica);
         }
     }
@@ -72,6 +75,7 @@ final class LeaderSession {
     /** Builds the next request. Each {@link CopiedPartition} in the request notes which position was asked for. */
     FetchRequest next() {
         if (id == NO_SESSION) {
+            changed.clear();
             changed.addAll(wanted.keySet());
             known.clear();
         }

@@ -123,7 +123,7 @@ class CopyFromLeaderTest {
         assertThat(leader.hurried).isEqualTo(1);
 
         answer(new PartitionData());
-        assertThat(leader.fetches.getFirst().topics().getFirst().partitions()).hasSize(2);
+        assertThat(leader.fetches.getFirst().topics().getLast().partitions()).hasSize(2);
         assertThat(leader.hurried).isEqualTo(1);
     }
 

@@ -8,6 +8,8 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,26 @@ class DroppedSessionTest {
         refuse(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
 
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
+    /** A leader fills its answer in the order of the request, and a batch may fit only as the first. */
+    @Test
+    void withoutASessionABusyPartitionStarvesNoOther() {
+        Uuid other = broker.createTopic("other", 1);
+        broker.elect(other, 0, LEADER);
+        leader.answer(topic, new PartitionData());
+        broker.settle();
+
+        List<Uuid> served = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            Uuid first = leader.fetches.getFirst().topics().getFirst().topicId();
+            served.add(first);
+            leader.answer(first, ScriptedLeader.records(leader.asked().fetchOffset(), 1, "a"));
+            broker.settle();
+        }
+
+        assertThat(served).containsOnly(topic, other);
+        assertThat(served.subList(2, 4)).isEqualTo(served.subList(0, 2));
     }
 
     @Test
