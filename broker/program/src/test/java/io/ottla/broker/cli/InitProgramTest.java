@@ -191,6 +191,14 @@ class InitProgramTest {
     }
 
     @Test
+    void racksThatDifferOnlyInCaseAreRefused() throws Exception {
+        assertThat(site.refusal(THREE + " --racks a,b,A")).contains("'a' and 'A' would be two racks");
+        site.succeed(THREE + " --racks A,B,C");
+
+        assertThat(site.refusal("--add four --racks b")).contains("'B' and 'b' would be two racks");
+    }
+
+    @Test
     void twoRacksWorkWithAWarning() {
         assertThat(site.succeed(THREE + " --racks a,b,b").err()).contains("three racks");
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -50,15 +51,26 @@ public record Roster(String clusterId, List<String> hosts, int founders, int por
             }
         }
         racks = Map.copyOf(racks);
-        for (String host : hosts) {
-            if (!racks.getOrDefault(host, "none").matches("[\\w.:/-]+")) {
-                throw new SettingsException("'" + racks.get(host)
-                        + "' is not the name of a rack; a name has letters, digits and any of '_.:/-'");
-            }
-        }
+        checkRacks(hosts.stream().filter(racks::containsKey).map(racks::get).toList());
         if (port < 1 || port > PORT_MAX || (port <= CONSOLE_PORT && CONSOLE_PORT <= port + 2)) {
             throw new SettingsException(
                     "the port " + port + " and the next two must be ports other than the console's, " + CONSOLE_PORT);
+        }
+    }
+
+    /** Brokers take "a" and "A" for two racks, so they could put all replicas into one zone without a warning. */
+    private static void checkRacks(List<String> names) {
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String name : names) {
+            if (!name.matches("[\\w.:/-]+")) {
+                throw new SettingsException(
+                        "'" + name + "' is not the name of a rack; a name has letters, digits and any of '_.:/-'");
+            }
+            String first = spellings.computeIfAbsent(name, any -> name);
+            if (!first.equals(name)) {
+                throw new SettingsException(
+                        "'" + first + "' and '" + name + "' would be two racks; spell each rack in one way");
+            }
         }
     }
 
