@@ -120,13 +120,12 @@ final class BalanceProgram extends ClientCommand {
 
     private static Goal goal(ParseResult parsed) {
         if (parsed.commandSpec().findOption(RACK) != null) {
-            if (!parsed.hasMatchedPositional(0) && !parsed.hasMatchedOption(RACK)) {
+            List<Integer> ids = parsed.matchedPositionalValue(0, List.of());
+            List<String> racks = parsed.matchedOptionValue(RACK, List.of());
+            if (ids.isEmpty() && racks.isEmpty()) {
                 throw new ParameterException(parsed.commandSpec().commandLine(), "give the ID of a broker, or " + RACK);
             }
-            return new Goal.Drain(
-                    parsed.matchedPositionalValue(0, List.of()),
-                    parsed.matchedOptionValue(RACK, List.of()),
-                    parsed.matchedOptionValue(FEWER_RACKS, false));
+            return new Goal.Drain(ids, racks, parsed.matchedOptionValue(FEWER_RACKS, false));
         }
         if (parsed.hasMatchedOption(REPLICAS)) {
             return new Goal.Raise(

@@ -12,6 +12,7 @@ class BalanceOptionsTest {
     @ParameterizedTest
     @CsvSource({
         "drain, ID",
+        "'drain , --apply', give the ID",
         "drain 1 two, two",
         "balance 1, unexpected argument",
         "balance --throttle 0, from 1 on",
