@@ -1,10 +1,16 @@
 package io.ottla.storage.disk;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps history within a share of Linux's page cache. The kernel alone would prefer it to fresh records, since it is
@@ -14,6 +20,11 @@ import java.util.function.LongSupplier;
 final class LinuxPageCache implements PageCache {
     /** Limits the heap to a few megabytes. */
     private static final int CHUNKS_MAX = 16_384;
+
+    /** The entries of about a thousand segments. Loading more for each roll would cost more than it saves. */
+    private static final int NAMES_MAX = 4_096;
+
+    private static final int PAGE_BYTES = 4_096;
 
     private final LongSupplier historyBytesMax;
     private final LongSupplier steadyMs;
@@ -38,6 +49,28 @@ final class LinuxPageCache implements PageCache {
     @Override
     public boolean lacks(Path file, long from, long to) {
         return from < to && MappedPages.lacks(file, from, to);
+    }
+
+    @Override
+    public void loadEnd(Path file, int bytes) {
+        try (FileChannel channel = FileChannel.open(file)) {
+            long size = channel.size();
+            ByteBuffer oneByte = ByteBuffer.allocate(1);
+            for (long at = Math.max(0, size - bytes) / PAGE_BYTES * PAGE_BYTES; at < size; at += PAGE_BYTES) {
+                channel.read(oneByte.clear(), at);
+            }
+        } catch (IOException goneOrBroken) {
+            // The log reports a failure when it uses the file.
+        }
+    }
+
+    @Override
+    public void loadNames(Path folder) {
+        try (Stream<Path> names = Files.list(folder)) {
+            names.limit(NAMES_MAX).forEach(name -> {});
+        } catch (IOException | UncheckedIOException goneOrBroken) {
+            // The log reports a failure when it uses the folder.
+        }
     }
 
     @Override

@@ -30,6 +30,12 @@ public interface PageCache {
         return false;
     }
 
+    /** Reads the last bytes of a file into the cache. May wait for the disk. */
+    default void loadEnd(Path file, int bytes) {}
+
+    /** Reads a folder's entries into the cache, so that its files can be created and renamed. May wait for the disk. */
+    default void loadNames(Path folder) {}
+
     /** Notes pages that are evicted once history has more than its share of the memory. May wait for the disk. */
     default void readHistory(Path file, long from, long to) {}
 

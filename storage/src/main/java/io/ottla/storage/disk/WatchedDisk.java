@@ -151,6 +151,16 @@ public final class WatchedDisk implements Disk {
         }
 
         @Override
+        public void loadEnd(Path file, int bytes) {
+            disk.pages().loadEnd(file, bytes);
+        }
+
+        @Override
+        public void loadNames(Path folder) {
+            disk.pages().loadNames(folder);
+        }
+
+        @Override
         public void readHistory(Path file, long from, long to) {
             disk.pages().readHistory(file, from, to);
         }

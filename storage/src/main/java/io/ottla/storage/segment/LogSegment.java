@@ -56,6 +56,10 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return log;
     }
 
+    SegmentIndexes indexes() {
+        return indexes;
+    }
+
     BatchFinder batches() {
         return new BatchFinder(log, indexes.offsets(), baseOffset);
     }
@@ -323,12 +327,15 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /**
      * Corrects {@link #newestMs} if the time index is damaged or has lost its end. Reads the batch that the index names,
-     * and the last one.
+     * and the last one. A segment that has itself appended all its batches needs no correction.
      *
      * @param endOffset the offset at which the segment ends
      * @param nowMs a later timestamp is ignored, since it may be damaged itself
      */
     public void confirmNewest(long endOffset, long nowMs) throws IOException {
+        if (indexes.hasSeenAllBatches()) {
+            return;
+        }
         for (long offset : List.of(maxTimestampOffset(), endOffset - 1)) {
             Optional<RecordBatch> batch = headerAt(offset);
             if (batch.isPresent() && batch.get().maxTimestamp() <= nowMs) {

@@ -31,6 +31,9 @@ final class SegmentIndexes {
     private long maxTimestamp = UNKNOWN;
     private long maxTimestampOffset;
 
+    /** True while {@link #maxTimestamp} comes from the appends of all batches, and not from the time index. */
+    private boolean hasSeenAllBatches;
+
     /** The indexes of the segment whose {@code .log} file is {@code log}. */
     SegmentIndexes(LogFile log, SegmentFacts facts) {
         this.log = log;
@@ -38,6 +41,7 @@ final class SegmentIndexes {
         this.offsets = new SparseIndex(log.sibling(Kind.OFFSET_INDEX), IndexLayout.OFFSET, facts.offsetEntries());
         this.times = new SparseIndex(log.sibling(Kind.TIME_INDEX), IndexLayout.TIME, facts.timeEntries());
         this.countedFrom = countedFrom(facts.sizeBytes());
+        this.hasSeenAllBatches = facts.sizeBytes() == 0 && facts.timeEntries() == 0;
         if (facts.abortedEntries() > 0) {
             this.transactions = new TransactionIndex(
                     log.sibling(Kind.TRANSACTION_INDEX), facts.abortedEntries(), facts.abortedChecksum());
@@ -196,6 +200,10 @@ final class SegmentIndexes {
         return maxTimestamp != UNKNOWN;
     }
 
+    boolean hasSeenAllBatches() {
+        return hasSeenAllBatches;
+    }
+
     long maxTimestamp() throws IOException {
         if (maxTimestamp == UNKNOWN) {
             int last = times.entries() - 1;
@@ -234,6 +242,7 @@ final class SegmentIndexes {
             transactions.truncateTo(offset);
         }
         countedFrom = countedFrom(newSize);
+        hasSeenAllBatches = false;
         maxTimestamp = UNKNOWN;
     }
 
@@ -263,6 +272,7 @@ final class SegmentIndexes {
         new TransactionIndex(transactionFile(), 0, 0).clear();
         transactions = null;
         countedFrom = 0;
+        hasSeenAllBatches = false;
         maxTimestamp = UNKNOWN;
         return aborted;
     }

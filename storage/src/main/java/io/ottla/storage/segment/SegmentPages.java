@@ -1,13 +1,19 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.Preload.FileEnd;
 import io.ottla.storage.disk.WrittenRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
 
 /** The files of a segment in the {@link PageCache}. Used by the segment's thread. */
 public record SegmentPages(LogSegment segment) {
     private static final int INDEX_BLOCK_BYTES = 128 << 10;
+
+    /** With default settings, an offset index has up to 2 MiB, and a segment's last batch begins within the last 2 MiB. */
+    private static final int END_BYTES = 2 << 20;
 
     /**
      * Asks the kernel, and never waits for the disk. Readers from {@code offset} up to the result find their place and
@@ -55,6 +61,25 @@ public record SegmentPages(LogSegment segment) {
     /** The steps of the log file that were completed since it had this size. */
     public WrittenRange writtenSince(int sizeBefore) {
         return WrittenRange.of(pages(), segment.file().path(), sizeBefore, segment.sizeBytes());
+    }
+
+    /** The pages that {@link LogSegment#finish} writes to. */
+    public List<FileEnd> usedByRoll() {
+        return List.of(FileEnd.forAppend(index().file().path()), FileEnd.forAppend(timeIndexFile()));
+    }
+
+    /** The pages that {@link LogSegment#confirmNewest} reads, if the newest record is at the segment's end. */
+    public List<FileEnd> usedByExpiry() {
+        if (segment.indexes().hasSeenAllBatches()) {
+            return List.of();
+        }
+        return List.of(
+                new FileEnd(index().file().path(), END_BYTES),
+                new FileEnd(segment.file().path(), END_BYTES));
+    }
+
+    private Path timeIndexFile() {
+        return segment.indexes().times().file().path();
     }
 
     private boolean lacksIndex() {

@@ -50,6 +50,17 @@ class LinuxPageCacheTest {
     }
 
     @Test
+    void theEndOfAFileIsLoadedWithoutItsStart() {
+        PageAdvice.evict(file, 0, 4 * CHUNK);
+        assertThat(pages.lacks(file, 4 * CHUNK - 1, 4 * CHUNK)).isTrue();
+
+        pages.loadEnd(file, 10_000);
+
+        assertThat(pages.lacks(file, 4 * CHUNK - 10_000, 4 * CHUNK)).isFalse();
+        assertThat(pages.lacks(file, 0, 1)).isTrue();
+    }
+
+    @Test
     void historyThatIsAboutToBeSentStays() {
         pages.readHistory(file, 0, 4 * CHUNK);
         assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();
@@ -59,6 +70,8 @@ class LinuxPageCacheTest {
     void shortAndMissingFilesStayAsTheyAre() {
         Path missing = file.resolveSibling("missing");
         pages.wroteHistory(missing, 0, CHUNK);
+        pages.loadEnd(missing, 1);
+        pages.loadNames(missing);
         assertThat(pages.lacks(missing, 0, CHUNK)).isFalse();
         assertThat(pages.lacks(file, 0, 5 * CHUNK)).isFalse();
         assertThat(file).hasSize(4 * CHUNK);

@@ -6,6 +6,7 @@ import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.environment.LastWrites;
 import io.ottla.storage.log.environment.StagedBatches;
 import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.state.LogPreloads;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.BackgroundWrite;
@@ -164,6 +165,9 @@ public final class LogWriter {
         log.justUsed.noteWritten(log.logEndOffset(), log.environment.moment());
         if (WrittenRange.completesStep(sizeBefore, active.sizeBytes())) {
             log.environment.writebacks().offer(log.partition, new SegmentPages(active).writtenSince(sizeBefore));
+        }
+        if (LogPreloads.nearsRoll(log.config().segments().bytes(), sizeBefore, active.sizeBytes())) {
+            log.environment.preload(new LogPreloads(log).ofRoll());
         }
         log.noteWritten(endOffset);
         log.checkOffsets(flusher.recoveryPoint());

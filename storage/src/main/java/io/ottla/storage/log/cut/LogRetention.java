@@ -1,5 +1,6 @@
 package io.ottla.storage.log.cut;
 
+import io.ottla.storage.disk.Preload;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.TierConfig;
@@ -7,6 +8,7 @@ import io.ottla.storage.log.append.LogAppender;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogPreloads;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.producer.ProducerSnapshot;
@@ -15,6 +17,7 @@ import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import org.slf4j.Logger;
 
 /**
@@ -25,6 +28,7 @@ public final class LogRetention {
     /** The most segments that one step deletes. Renaming their files takes some milliseconds. */
     public static final int STEP_SEGMENTS = 64;
 
+    private static final String DOING = "deleting old segments of";
     private static final Logger LOG = Loggers.of(LogRetention.class);
 
     private final LogCutter cutter;
@@ -64,6 +68,22 @@ public final class LogRetention {
         return run(() -> closedBeforeStart(nowMs), nowMs);
     }
 
+    /** The pages that {@link #apply} will use. Empty if no segment has expired, or the disk needs room at once. */
+    public Optional<Preload> preload(long nowMs) {
+        return preloadOf(guard.runRepeatable(DOING, () -> count(log, retention(), STEP_SEGMENTS, nowMs)), nowMs);
+    }
+
+    /** Like {@link #preload}, for {@link #applyAsFollower}. */
+    public Optional<Preload> preloadAsFollower(long nowMs) {
+        return preloadOf(segmentsBeforeStart(), nowMs);
+    }
+
+    private Optional<Preload> preloadOf(int segments, long nowMs) {
+        return segments == 0 || log.space.isShort(nowMs)
+                ? Optional.empty()
+                : Optional.of(new LogPreloads(log).ofDeletion(segments));
+    }
+
     /** True if the step has ended at its limit, so that another one should follow soon. */
     public boolean isUnfinished() {
         return isStepFull;
@@ -94,11 +114,10 @@ public final class LogRetention {
             return 0;
         }
         cutter.reader.forget();
-        String doing = "deleting old segments of";
         if (appender.writer().background() != null) {
-            return guard.runRepeatable(doing, () -> delete(choice, nowMs));
+            return guard.runRepeatable(DOING, () -> delete(choice, nowMs));
         }
-        return guard.runOrTakeBack(doing, () -> {
+        return guard.runOrTakeBack(DOING, () -> {
             appender.write();
             return delete(choice, nowMs);
         });
@@ -119,11 +138,19 @@ public final class LogRetention {
         if (log.logStartOffset() > active.baseOffset() && active.sizeBytes() > 0) {
             appender.rollAtEnd(nowMs);
         }
+        return segmentsBeforeStart();
+    }
+
+    private int segmentsBeforeStart() {
         return Math.clamp(log.segments.floor(log.logStartOffset()), 0, STEP_SEGMENTS);
     }
 
+    private Retention retention() {
+        return log.config().cleanup().deletes() ? log.config().retention() : Retention.FOREVER;
+    }
+
     private int expired(long nowMs) throws IOException {
-        Retention retention = log.config().cleanup().deletes() ? log.config().retention() : Retention.FOREVER;
+        Retention retention = retention();
         int due = count(log, retention, STEP_SEGMENTS, nowMs);
         if (!log.health.isRepairable()) {
             return due;

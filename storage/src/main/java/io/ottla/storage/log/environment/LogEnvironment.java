@@ -4,6 +4,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.Preload;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.journal.Journal;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,7 @@ public final class LogEnvironment {
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
     private DiskJobs jobs;
     private Writebacks writebacks = (partition, range) -> {};
+    private Consumer<Preload> preloads = preload -> {};
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
 
@@ -151,6 +154,15 @@ public final class LogEnvironment {
 
     public Writebacks writebacks() {
         return writebacks;
+    }
+
+    /** @param given runs a preload on another thread */
+    public void usePreloads(Consumer<Preload> given) {
+        preloads = given;
+    }
+
+    public void preload(Preload pages) {
+        preloads.accept(pages);
     }
 
     public SpaceGauge gaugeOf(Path logDir) {

@@ -10,6 +10,7 @@ import java.util.Set;
 /** A page cache that holds everything but the files that a test has evicted. Any read brings a whole file back. */
 public final class SimulatedPages implements PageCache {
     private final Set<Path> evicted = new HashSet<>();
+    private final Set<Path> loaded = new HashSet<>();
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
@@ -54,6 +55,23 @@ public final class SimulatedPages implements PageCache {
     public boolean lacks(Path file, long from, long to) {
         questions++;
         return from < to && evicted.contains(file);
+    }
+
+    @Override
+    public void loadEnd(Path file, int bytes) {
+        loaded.add(file);
+    }
+
+    @Override
+    public void loadNames(Path folder) {
+        loaded.add(folder);
+    }
+
+    /** Returns the files and folders that were preloaded since the last call. */
+    public Set<Path> takeLoaded() {
+        Set<Path> taken = Set.copyOf(loaded);
+        loaded.clear();
+        return taken;
     }
 
     @Override

@@ -313,7 +313,7 @@ final class LeaderFetcher {
         Partition partition = one.partition();
         turn.timers().at(turn.nowMs(), nowMs -> {
             if (isCurrent(one) && partition.log().retention().hasSegmentBeforeStart()) {
-                table.failures().guarded(partition, turn, () -> table.applyRetention(partition, turn));
+                table.failures().guarded(partition, turn, () -> table.applyRetentionSoon(partition, turn));
             }
         });
     }

@@ -73,7 +73,7 @@ final class Housekeeping {
 
     /** Schedules the tasks. Called on the shard's thread. */
     void start(ShardTurn turn) {
-        every(intervals.retentionMs(), turn, () -> inSteps(turn, table::applyRetention));
+        every(intervals.retentionMs(), turn, () -> inSteps(turn, table::applyRetentionSoon));
         every(intervals.flushMs(), turn, () -> inSteps(turn, table::flushIfDue));
         every(intervals.producerExpiryMs(), turn, () -> inSteps(turn, this::forgetProducers));
         every(intervals.recoveryPointMs(), turn, () -> {

@@ -54,6 +54,7 @@ public final class PartitionTable {
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
     private final RetentionSteps retention = new RetentionSteps(this);
     private final WriteBehind writeBehind = new WriteBehind(this);
+    private final Preloads preloads;
     private final PartitionWrites writes;
     private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
@@ -83,6 +84,8 @@ public final class PartitionTable {
         this.flushes = new PartitionFlushes(this, disk);
         this.awaitedFlushes = new PartitionFlushes(this, disk);
         environment.useWritebacks(writeBehind);
+        preloads = new Preloads(shard, disk);
+        environment.usePreloads(preloads::run);
     }
 
     public Shard shard() {
@@ -376,6 +379,7 @@ public final class PartitionTable {
     void stopFlushing() {
         writes.stop();
         writeBehind.stop();
+        preloads.stop();
         flushes.stop();
         awaitedFlushes.stop();
         coldReads.open();
@@ -477,5 +481,10 @@ public final class PartitionTable {
     /** Deletes the segments that a log need not keep, in steps if they are many. Only its leader moves the start of a log. */
     public void applyRetention(Partition partition, ShardTurn turn) {
         retention.apply(partition, turn);
+    }
+
+    /** Like {@link #applyRetention}, for a routine deletion. The shard does not wait for the disk to read the folder. */
+    public void applyRetentionSoon(Partition partition, ShardTurn turn) {
+        retention.applyAfter(preloads, partition, turn);
     }
 }

@@ -1,10 +1,14 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Preload;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.cut.LogRetention;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +23,7 @@ final class RetentionSteps {
 
     private final PartitionTable table;
     private final SequencedSet<Partition> waiting = new LinkedHashSet<>();
+    private final Set<Partition> preloading = new HashSet<>();
 
     /** The deleted segments since the last pause. */
     private int deletedSegments;
@@ -27,6 +32,39 @@ final class RetentionSteps {
 
     RetentionSteps(PartitionTable table) {
         this.table = table;
+    }
+
+    /** Like {@link #apply}, but first lets another thread read the pages that the deletion will use. */
+    void applyAfter(Preloads preloads, Partition partition, ShardTurn turn) {
+        if (preloading.contains(partition)) {
+            return;
+        }
+        Optional<Preload> preload = preloadOf(partition, turn.nowMs());
+        if (preload.isEmpty()) {
+            apply(partition, turn);
+            return;
+        }
+        preloading.add(partition);
+        preloads.run(preload.get(), later -> {
+            preloading.remove(partition);
+            applyIfOnline(partition, later);
+        });
+    }
+
+    private static Optional<Preload> preloadOf(Partition partition, long nowMs) {
+        LogRetention retention = partition.log().retention();
+        try {
+            return partition.leadership().leads() ? retention.preload(nowMs) : retention.preloadAsFollower(nowMs);
+        } catch (Shortage shortage) {
+            // The step meets the shortage too, and reports it.
+            return Optional.empty();
+        }
+    }
+
+    private void applyIfOnline(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition && !table.isClosing()) {
+            table.failures().guarded(partition, turn, () -> apply(partition, turn));
+        }
     }
 
     void apply(Partition partition, ShardTurn turn) {
@@ -59,10 +97,7 @@ final class RetentionSteps {
         pauses = false;
         deletedSegments = 0;
         for (int i = 0; i < LogRetention.STEP_SEGMENTS && !pauses && !waiting.isEmpty(); i++) {
-            Partition partition = waiting.removeFirst();
-            if (table.online(partition.name()) == partition && !table.isClosing()) {
-                table.failures().guarded(partition, turn, () -> apply(partition, turn));
-            }
+            applyIfOnline(waiting.removeFirst(), turn);
         }
         if (!waiting.isEmpty()) {
             pause(turn);
