@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +47,14 @@ public final class DiskJobs {
     /** The pace of a data folder's disk, for work that needs no room and no report. Jobs keep to it by themselves. */
     public DiskShare shareOf(Path logDir) {
         return budgetOf(logDir).share();
+    }
+
+    /** The log directories whose pace holds work back, with their limits in bytes a second. */
+    public SortedMap<Path, Long> limitsThatHold() {
+        SortedMap<Path, Long> limits = new TreeMap<>();
+        byFolder.get()
+                .forEach((dir, budget) -> budget.share().limitThatHolds().ifPresent(limit -> limits.put(dir, limit)));
+        return limits;
     }
 
     private DiskBudget budgetOf(Path logDir) {

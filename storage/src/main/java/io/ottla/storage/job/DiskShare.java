@@ -1,5 +1,6 @@
 package io.ottla.storage.job;
 
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -15,11 +16,15 @@ public final class DiskShare {
 
     private static final long CONGESTION_MS = 200;
 
+    /** A hold is reported for this long, so that a scrape or a status between two pauses sees it. */
+    private static final long HOLD_SHOWN_MS = 3_000;
+
     private final FreshRequests requests;
     private final AtomicLong spentBytes = new AtomicLong();
     private final AtomicLong paidUntilUs = new AtomicLong();
     private volatile BackgroundRate rate;
     private volatile boolean hasHeldBack;
+    private volatile long heldUntilMs = Long.MIN_VALUE;
     private volatile long congestedUntilMs;
 
     DiskShare(FreshRequests requests, BackgroundRate rate) {
@@ -60,6 +65,7 @@ public final class DiskShare {
                 paidUs -> Math.min(Math.max(paidUs, nowUs - CREDIT_US) + costUs, nowUs + PAUSE_MAX_US));
         if (untilUs > nowUs) {
             hasHeldBack = true;
+            heldUntilMs = untilUs / 1_000;
         }
         return Math.max(0, untilUs - nowUs) / 1_000;
     }
@@ -67,6 +73,13 @@ public final class DiskShare {
     /** True while background work has to spare fresh requests. It should then take small steps. */
     public boolean isLimited() {
         return rate.limit() < BackgroundRate.UNLIMITED;
+    }
+
+    /** The limit in bytes a second, if it has held work back within the last seconds. */
+    OptionalLong limitThatHolds() {
+        double limit = rate.limit();
+        boolean holds = heldUntilMs > requests.steadyMs() - HOLD_SHOWN_MS;
+        return holds && limit < BackgroundRate.UNLIMITED ? OptionalLong.of((long) limit) : OptionalLong.empty();
     }
 
     void adjust(BackgroundRate.Requests fresh, double seconds, boolean isSilent) {

@@ -71,6 +71,20 @@ class SharedPaceTest {
     }
 
     @Test
+    void aLimitIsReportedOnlyWhileItHoldsWorkBack() {
+        run(10, rate -> 6);
+        assertThat(jobs.limitsThatHold()).isEmpty();
+
+        run(10, this::queueAbove120);
+        assertThat(jobs.limitsThatHold().values())
+                .isNotEmpty()
+                .allSatisfy(limit -> assertThat(limit).isBetween(16L * MIB, 150L * MIB));
+
+        nowMs += 4_000;
+        assertThat(jobs.limitsThatHold()).isEmpty();
+    }
+
+    @Test
     void harmlessWorkHasNoLimit() {
         assertThat(run(20, rate -> 6).mibPerSecond()).isEqualTo(200);
     }

@@ -86,6 +86,9 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         service().jobs().requests().timeBy(node.machine()::steadyMs, node.machine()::nowMs);
         slowDisks = new SlowDisks(shards, node.machine()::steadyMs, threads::writers);
         metrics.gauge(MetricName.of("log_dirs_slow"), () -> slowDisks.slow().size());
+        metrics.gauge(
+                MetricName.of("log_dirs_paced"),
+                () -> service().jobs().limitsThatHold().size());
         slowDisks.watch(service().partitions());
         node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
     }
@@ -127,6 +130,10 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                             signs.add(new Sign(Sign.Type.REPLICA_OFFLINE, Optional.of(name), 1, reason)));
         }
         service().jobs().reports().forEach(job -> signs.add(Work.of(job).toSign()));
+        service()
+                .jobs()
+                .limitsThatHold()
+                .forEach((dir, limit) -> signs.add(Sign.ofBroker(Sign.Type.WORK_PACED, limit, dir.toString())));
         slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()

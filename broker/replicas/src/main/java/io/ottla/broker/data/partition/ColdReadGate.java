@@ -186,7 +186,7 @@ public final class ColdReadGate {
                 || reader.isUrgent(partition)
                 || reader.isLeaderOf(partition)
                 || InternalTopics.contains(partition.name().topic())) {
-            return TimedReads.Kind.UNPACED;
+            return TimedReads.Kind.URGENT;
         }
         return reader.isReplica() ? TimedReads.Kind.COPY : TimedReads.Kind.REPLAY;
     }
@@ -247,7 +247,7 @@ public final class ColdReadGate {
 
         /** A reader that is faster than the disk catches up with its read ahead. It must not read the same again. */
         void joinOrBegin() {
-            if (kindOf(partition, read, reader) == TimedReads.Kind.UNPACED || !timed.joinAhead(partition, read, this)) {
+            if (kindOf(partition, read, reader) == TimedReads.Kind.URGENT || !timed.joinAhead(partition, read, this)) {
                 begin();
             }
         }

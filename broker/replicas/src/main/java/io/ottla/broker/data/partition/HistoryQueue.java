@@ -4,11 +4,12 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.job.DiskShare;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /**
- * Starts a shard's reads of history in one data folder, a few at a time, at the pace of the disk's {@link DiskShare}.
+ * Starts a shard's reads of history in one data folder, a few at a time.
  * Those that a client waits for go first. Owned by the shard.
  *
  * @param <R> a read
@@ -17,7 +18,7 @@ final class HistoryQueue<R> {
     private static final int AT_A_TIME = 4;
     private static final int AT_A_TIME_WHILE_LIMITED = 2;
 
-    private final DiskShare share;
+    private final Optional<DiskShare> pace;
     private final Consumer<R> starter;
     private final SequencedSet<R> awaited = new LinkedHashSet<>();
     private final SequencedSet<R> ahead = new LinkedHashSet<>();
@@ -25,8 +26,9 @@ final class HistoryQueue<R> {
     /** The reads that run, or whose pause does. */
     private int running;
 
-    HistoryQueue(DiskShare share, Consumer<R> starter) {
-        this.share = share;
+    /** @param pace empty if the reads never pause */
+    HistoryQueue(Optional<DiskShare> pace, Consumer<R> starter) {
+        this.pace = pace;
         this.starter = starter;
     }
 
@@ -56,7 +58,7 @@ final class HistoryQueue<R> {
     }
 
     void ended(long bytes, ShardTurn turn) {
-        long pauseMs = share.spend(bytes);
+        long pauseMs = pace.map(share -> share.spend(bytes)).orElse(0L);
         if (pauseMs == 0) {
             freePlace();
         } else {
@@ -70,7 +72,7 @@ final class HistoryQueue<R> {
     }
 
     private void startDue() {
-        int runningMax = share.isLimited() ? AT_A_TIME_WHILE_LIMITED : AT_A_TIME;
+        int runningMax = pace.filter(DiskShare::isLimited).isPresent() ? AT_A_TIME_WHILE_LIMITED : AT_A_TIME;
         while (running < runningMax && !(awaited.isEmpty() && ahead.isEmpty())) {
             start((awaited.isEmpty() ? ahead : awaited).getFirst());
         }

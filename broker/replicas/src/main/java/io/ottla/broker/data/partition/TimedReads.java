@@ -2,6 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.job.DiskShare;
 import io.ottla.storage.log.read.ColdRead;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,10 +42,13 @@ final class TimedReads {
 
     private boolean isLookDue;
 
-    /** Each paced kind has its own queue, so that a replay of many partitions cannot starve a replica. */
+    /** Copies and replays have a queue each, so that a replay of many partitions cannot starve a replica. */
     enum Kind {
-        UNPACED,
+        /** Starts at once. */
+        URGENT,
+        /** A replica catches up, at the pace of the disk. */
         COPY,
+        /** A client reads old records. A pace would prolong the replay without helping producers. */
         REPLAY
     }
 
@@ -55,7 +60,7 @@ final class TimedReads {
         private final ShardMessage ended;
         private final List<ShardMessage> joined = new ArrayList<>();
 
-        /** Null unless the read is paced. */
+        /** Null for an urgent read. */
         private HistoryQueue<Read> queue;
 
         private long awaitedSinceMs = NOT_YET;
@@ -113,7 +118,7 @@ final class TimedReads {
 
     /** Runs a read of a job, which keeps to the disk's pace by itself. */
     void runAside(Partition partition, ColdRead work, ShardMessage ended) {
-        run(new Read(partition, work, ended), Kind.UNPACED);
+        run(new Read(partition, work, ended), Kind.URGENT);
     }
 
     /** Sends {@code ended} after the read ahead that may make {@code work} needless. Returns false if there is none. */
@@ -142,16 +147,18 @@ final class TimedReads {
             table.shard().sendEvenIfFull(this::lookLater);
         }
         Path dir = FolderPaces.dirOf(read.partition);
-        if (kind != Kind.UNPACED) {
-            read.queue = queues.computeIfAbsent(new QueueKey(dir, kind), key -> newQueue(dir));
+        if (kind != Kind.URGENT) {
+            read.queue = queues.computeIfAbsent(new QueueKey(dir, kind), key -> newQueue(dir, kind));
             read.queue.add(read, read.awaitedSinceMs != NOT_YET);
         } else {
             start(read, threads.forFolder(dir));
         }
     }
 
-    private HistoryQueue<Read> newQueue(Path dir) {
-        return new HistoryQueue<>(table.environment().jobs().shareOf(dir), due -> start(due, threads.forHistory(dir)));
+    private HistoryQueue<Read> newQueue(Path dir, Kind kind) {
+        Optional<DiskShare> pace =
+                kind == Kind.COPY ? Optional.of(table.environment().jobs().shareOf(dir)) : Optional.empty();
+        return new HistoryQueue<>(pace, due -> start(due, threads.forHistory(dir)));
     }
 
     private void start(Read read, DiskWork pool) {

@@ -111,6 +111,9 @@ final class HelpTexts {
             entry(
                     "clock_doubted",
                     "1 while this broker's clock differs from that of the others, has jumped, or is unconfirmed"),
+            entry(
+                    "log_dirs_paced",
+                    "Log directories whose background work is slowed down, so that producers wait less"),
             entry("log_dirs_slow", "Data folders whose writes, flushes or reads are slow"),
             entry("unreachable_brokers", "Active brokers that this broker cannot reach"),
             entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),

@@ -43,12 +43,12 @@ class PacedFollowerFetchTest {
     }
 
     @Test
-    void itDoesNotQueueBehindReplays() {
+    void aReplayDoesNotQueueBehindPacedCopies() {
         ReplicatedTopic topic = coldTopic(1);
-        IntStream.range(0, READS).forEach(offset -> isAnsweredAtOnce(topic, SessionClient.CONSUMER, offset));
+        IntStream.range(0, READS).forEach(offset -> isAnsweredAtOnce(topic, ReplicatedTopic.TWO, offset));
 
-        assertThat(isAnsweredAtOnce(topic, SessionClient.CONSUMER, READS)).isFalse();
-        assertThat(isAnsweredAtOnce(topic, ReplicatedTopic.TWO, 0)).isTrue();
+        assertThat(isAnsweredAtOnce(topic, ReplicatedTopic.TWO, READS)).isFalse();
+        assertThat(isAnsweredAtOnce(topic, SessionClient.CONSUMER, 0)).isTrue();
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replay reads each byte about once, never on the shard, and yields to producers. */
+/** A replay reads each byte about once, never on the shard, and ignores the pace of the disk. */
 class PacedReplayTest {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int BATCHES = 384;
@@ -77,24 +77,9 @@ class PacedReplayTest {
     }
 
     @Test
-    void aReplaySlowsDownWhenProducersWait() {
-        delayAProducerBesideWork();
-        assertThat(replayMs()).isBetween(1_000L, 2_000L);
-    }
-
-    @Test
-    void theEndOfALogIsReadWhileHistoryWaits() {
-        delayAProducerBesideWork().spend(40 << 20);
-        fetch(0, 0);
-        fetch(0, 100);
-        Answered<FetchResponse> old = fetch(0, 200);
-        Answered<FetchResponse> fresh = fetch(1, 0);
-        broker.advance(100);
-
-        assertThat(fresh.isAnswered()).isTrue();
-        assertThat(old.isAnswered()).isFalse();
-        broker.advance(3_000);
-        assertThat(old.isAnswered()).isTrue();
+    void aReplayGoesOnWhileThePaceHoldsOtherWorkBack() {
+        assertThat(delayAProducerBesideWork().spend(40 << 20)).isGreaterThan(1_000);
+        assertThat(replayMs()).isLessThan(100);
     }
 
     @ParameterizedTest

@@ -2,11 +2,13 @@ package io.ottla.broker.observe.status.print;
 
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Work;
 import io.ottla.storage.job.JobKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Words the background work of all brokers, for the overview. */
@@ -30,6 +32,13 @@ final class WorkLines {
         }
     }
 
+    private record Pace(int brokerId, String logDir, long bytesPerSecond) {
+        String text() {
+            return "broker " + brokerId + ": work in " + Words.name(logDir) + " is slowed to "
+                    + Words.size(bytesPerSecond) + "/s, so that producers wait less";
+        }
+    }
+
     /** Returns no line for an idle cluster. */
     static List<String> of(ClusterState state) {
         List<Row> rows = state.brokers().stream()
@@ -41,8 +50,22 @@ final class WorkLines {
         if (rows.size() > LINES_MAX) {
             texts.add("and " + (rows.size() - LINES_MAX) + " more, which --json lists");
         }
+        paceOf(state).ifPresent(texts::add);
         return IntStream.range(0, texts.size())
                 .mapToObj(i -> "  %-14s%s".formatted(i == 0 ? "Work" : "", texts.get(i)))
                 .toList();
+    }
+
+    /** Names the disk with the lowest limit, and counts the other disks whose pace holds work back. */
+    private static Optional<String> paceOf(ClusterState state) {
+        List<Pace> paces = state.brokers().stream()
+                .flatMap(broker -> broker.signs().stream()
+                        .filter(sign -> sign.type() == Sign.Type.WORK_PACED)
+                        .map(sign -> new Pace(broker.id(), sign.detail(), sign.amount())))
+                .toList();
+        String others = paces.size() > 1 ? "; " + Words.some(paces.size() - 1L, "other disk") + " too" : "";
+        return paces.stream()
+                .min(Comparator.comparingLong(Pace::bytesPerSecond))
+                .map(pace -> pace.text() + others);
     }
 }

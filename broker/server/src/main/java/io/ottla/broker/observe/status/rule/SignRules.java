@@ -41,7 +41,8 @@ record SignRules(int brokerId, Sign sign) {
                     REPLICA_FULL,
                     REPLICA_SLOW,
                     MIRROR_LAG,
-                    WORK -> null;
+                    WORK,
+                    WORK_PACED -> null;
             case REPLICA_OFFLINE -> offline();
             case REPLICA_DAMAGED -> damaged();
             case LONE_LOG_DAMAGED -> damagedAlone();

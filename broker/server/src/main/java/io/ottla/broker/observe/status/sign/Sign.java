@@ -95,6 +95,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         KEY_HOLDS_UP,
         /** No fault, but {@link Work} in the background. */
         WORK,
+        /** No fault: a disk's pace holds work back. The amount is the limit in bytes a second, and the detail the log directory. */
+        WORK_PACED,
         /** A log on a single node is damaged. The detail has the offsets of the first damage. */
         LONE_LOG_DAMAGED
     }
