@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DamagedFilesTest {
     private static final Path PAGE = Checkout.root().resolve("docs/recovery.md");
     private static final Pattern FILE_NAME = Pattern.compile("`([^`]+)`");
-    private static final String THE_REST = "the rest";
-    private static final String OUT_OF_USE = "out of use";
+    private static final String THE_REST = "Records in the damaged part are lost";
+    private static final String OUT_OF_USE = "Partition goes offline";
 
     private Path folders;
     private List<String> content;
@@ -141,13 +141,13 @@ class DamagedFilesTest {
                 damage.apply(file);
             }
             switch (outcome) {
-                case "all there" -> assertThat(read(folder)).isEqualTo(content);
+                case "No records lost" -> assertThat(read(folder)).isEqualTo(content);
                 // Consumers also get the records of aborted transactions.
-                case "more" ->
+                case "Aborted records become visible" ->
                     assertThat(read(folder).stream().filter(line -> !line.endsWith(SmallCluster.ABORTED)))
                             .containsExactlyElementsOf(content);
                 case THE_REST -> checkTheRestIsThere(folder, files);
-                case "no start" -> checkIsRefused(folder, files);
+                case "Node refuses to start" -> checkIsRefused(folder, files);
                 default -> throw new AssertionError("no such outcome: " + outcome);
             }
         } finally {
@@ -187,10 +187,10 @@ class DamagedFilesTest {
 
     private String outcomeOf(List<String> found, Path folder) {
         if (found.equals(content)) {
-            return "all there";
+            return "No records lost";
         }
         boolean namesFile = found.size() == 1 && found.getFirst().contains("no permission to write " + folder);
-        return namesFile ? "no start" : found.toString();
+        return namesFile ? "Node refuses to start" : found.toString();
     }
 
     private static List<Path> find(Path folder, String row) throws IOException {
