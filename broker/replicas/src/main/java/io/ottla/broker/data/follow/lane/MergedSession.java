@@ -12,7 +12,7 @@ import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,6 +70,8 @@ final class MergedSession {
 
     private int id = NO_SESSION;
     private int epoch;
+    /** The shard that came first in the last request without a session. */
+    private int firstShard = -1;
 
     /** Opens a shard's fetch. Returns false if it continues a session that has ended, or that another lane has. */
     boolean add(int shard, FetchRequest request, long nowMs) {
@@ -198,12 +200,21 @@ final class MergedSession {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             members.removeIf(member -> member.state == State.ABSENT);
             restart();
-            // A leader without room for a session fills each answer in the order of the request.
-            Collections.rotate(members, 1);
+            passOnFirstPlace();
             members.forEach(this::changeAll);
         }
         addChanges(request);
         return request.sessionEpoch(epoch);
+    }
+
+    /**
+     * Lets the shards come first by turns, since a leader without room for a session fills each answer in the order of the
+     * request. The order of their fetches would not do: the shard that got the records takes longest.
+     */
+    private void passOnFirstPlace() {
+        members.sort(Comparator.comparing((Member member) -> member.shard <= firstShard)
+                .thenComparingInt(member -> member.shard));
+        firstShard = members.getFirst().shard;
     }
 
     private void addChanges(FetchRequest request) {

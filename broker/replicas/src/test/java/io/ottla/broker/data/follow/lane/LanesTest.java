@@ -153,6 +153,25 @@ class LanesTest {
         assertThat(firsts).containsExactlyInAnyOrder(0, 1, 2, 3);
     }
 
+    /** The shard that comes first gets the records, and so is the last to fetch again. */
+    @Test
+    void withoutASessionTheShardWithRecordsDoesNotStayFirst() {
+        leader.sessionId = 0;
+        leader.end(new Outcome.TimedOut<>());
+        List<Integer> firsts = new ArrayList<>();
+        while (firsts.size() < shards.size()) {
+            Fetcher first =
+                    shards.get(leader.topics.getFirst().partitions().getFirst().partition());
+            first.isLate = true;
+            leader.answer(0, 0, 1, 2, 3);
+            first.isLate = false;
+            first.fetch();
+            firsts.add(leader.topics.getFirst().partitions().getFirst().partition());
+        }
+
+        assertThat(firsts).containsExactlyInAnyOrder(0, 1, 2, 3);
+    }
+
     @Test
     void aRequestThatCannotBeSentEndsAllFetches() {
         leader.failsOnce = true;
