@@ -78,7 +78,7 @@ public final class FetchShares {
     public final class Account {
         private int lastBytes;
 
-        /** The largest batch that has exceeded its share. */
+        /** The largest batch that has exceeded its share. It fades, or it would hold up other fetches for good. */
         private int batchBytes;
 
         private Account() {}
@@ -204,6 +204,8 @@ public final class FetchShares {
             if (bytes > share) {
                 account.batchBytes = Math.max(account.batchBytes, bytes);
                 reservedBytes.addAndGet(bytes - share);
+            } else if (bytes > 0) {
+                account.batchBytes -= account.batchBytes / 8;
             }
             receivedBytes.addAndGet(bytes);
             then.accept(new Outcome.Answered<>(answer.response(), answer.version(), () -> {

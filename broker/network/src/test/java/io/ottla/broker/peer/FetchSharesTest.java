@@ -137,6 +137,23 @@ class FetchSharesTest {
     }
 
     @Test
+    void aLargeBatchOfThePastHoldsUpNoCatchUp() {
+        Connection once = fetching(1, memory.catchUp()).getFirst();
+        once.copy(20 * MIB);
+        Stream.generate(() -> once).limit(30).forEach(each -> each.copy(MIB));
+        once.answer(MIB);
+        once.answer.free();
+        List<Connection> frozen = fetching(1, memory.catchUp());
+
+        once.fetch();
+        List<Connection> later = fetching(1, memory.catchUp());
+
+        assertThat(sent(frozen)).hasSize(1);
+        assertThat(sent(later)).hasSize(1);
+        assertThat(once.leader).isNotNull();
+    }
+
+    @Test
     void aLeaderWaitsForNoMoreThanItMaySend() {
         Connection last = fetching(200, memory.fresh()).getLast();
 
