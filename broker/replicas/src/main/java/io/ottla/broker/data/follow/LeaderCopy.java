@@ -3,7 +3,6 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
-import java.util.function.Function;
 
 /**
  * Divides a shard's partitions of one leader between two fetchers, so that no acknowledgement waits for history. Owned by
@@ -19,23 +18,24 @@ import java.util.function.Function;
  * it from then on.
  */
 final class LeaderCopy {
+    private final ShardFollower owner;
     private final CopyThrottle throttle;
     private final LeaderFetcher fresh;
     private final LeaderFetcher catchUp;
     private final Backlogs backlogs;
 
-    /** @param repairs takes the connections that a repair may use */
     LeaderCopy(
             int leader,
             PartitionTable table,
             Leaders leaders,
             FollowSettings settings,
-            Function<Leaders, LogRepair> repairs,
-            CopyThrottle throttle) {
+            CopyThrottle throttle,
+            ShardFollower owner) {
         Leaders apart = leaders.forCatchUp();
+        this.owner = owner;
         this.throttle = throttle;
-        this.fresh = new LeaderFetcher(leader, table, leaders, settings, repairs.apply(leaders), this);
-        this.catchUp = new LeaderFetcher(leader, table, apart, settings, repairs.apply(apart), this);
+        this.fresh = new LeaderFetcher(leader, table, leaders, settings, owner.newRepair(leader, leaders), this);
+        this.catchUp = new LeaderFetcher(leader, table, apart, settings, owner.newRepair(leader, apart), this);
         this.backlogs = new Backlogs(table.shard(), catchUp, throttle, settings);
     }
 
@@ -77,6 +77,10 @@ final class LeaderCopy {
 
     void failed(CopiedPartition one) {
         backlogs.failed(one.partition().id());
+    }
+
+    boolean mayWarn(ShardTurn turn) {
+        return owner.mayWarn(turn);
     }
 
     boolean copiesHistory(LeaderFetcher fetcher) {

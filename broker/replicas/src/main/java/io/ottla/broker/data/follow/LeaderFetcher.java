@@ -4,7 +4,6 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.peer.Outcome;
-import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.GapSource;
 import io.ottla.wire.api.ErrorCode;
@@ -44,7 +43,6 @@ final class LeaderFetcher {
     private final LeaderSession session;
     private final LeaderCopy owner;
     private final AnswerAppends appends;
-    private final LineLimit warnings;
     private final RequestCycle request = new RequestCycle();
 
     private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
@@ -79,8 +77,6 @@ final class LeaderFetcher {
         this.repair = repair;
         this.session = new LeaderSession(settings);
         this.owner = owner;
-        this.warnings =
-                new LineLimit(more -> LOG.warn("{} more partitions cannot be copied from broker {}", more, leader));
         this.appends = new AnswerAppends(table, repair.gaps(), request, this::isCurrent);
     }
 
@@ -427,7 +423,7 @@ final class LeaderFetcher {
 
     /** Leaves a partition out of the requests for a while, so that it does not hold up the others. */
     private void retryLater(CopiedPartition one, Fault fault, ShardTurn turn) {
-        if (one.failed() == FAILURES_TO_TELL && warnings.admits(turn)) {
+        if (one.failed() == FAILURES_TO_TELL && owner.mayWarn(turn)) {
             LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, fault.why());
         }
         if (fault.equals(new Fault.Refused(ErrorCode.KAFKA_STORAGE_ERROR))

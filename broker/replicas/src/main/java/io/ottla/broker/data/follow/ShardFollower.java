@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CutFile;
@@ -29,6 +30,8 @@ public final class ShardFollower implements PartitionWatcher {
     private final Optional<RemoteRecords> remote;
 
     private final GapGate gaps = new GapGate();
+    private final LineLimit warnings =
+            new LineLimit(more -> LOG.warn("{} more partitions cannot be copied from their leaders", more));
     private final Map<Integer, LeaderCopy> copies = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
     private final Set<TopicPartition> held = new HashSet<>();
@@ -109,13 +112,17 @@ public final class ShardFollower implements PartitionWatcher {
     }
 
     private LeaderCopy newCopy(int leader) {
-        return new LeaderCopy(
-                leader,
-                table,
-                leaders,
-                settings,
-                way -> new LogRepair(leader, table.failures(), way, cuts, gaps, remote),
-                throttle);
+        return new LeaderCopy(leader, table, leaders, settings, throttle, this);
+    }
+
+    /** @param way the connections that the repair may use */
+    LogRepair newRepair(int leader, Leaders way) {
+        return new LogRepair(leader, table.failures(), way, cuts, gaps, remote);
+    }
+
+    /** True if a fetcher may log that it cannot copy a partition. All leaders share one limit, since they may be many. */
+    boolean mayWarn(ShardTurn turn) {
+        return warnings.admits(turn);
     }
 
     @Override
