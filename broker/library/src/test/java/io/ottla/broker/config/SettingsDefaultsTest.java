@@ -73,6 +73,14 @@ class SettingsDefaultsTest {
     }
 
     @Test
+    void kafkasBacklogHoldsWhenItIsSet() {
+        Settings settings =
+                Settings.builder().set("socket.listen.backlog.size", "50").build();
+
+        assertThat(settings.network().server().sockets().backlog()).isEqualTo(50);
+    }
+
+    @Test
     void anEmptyFileGivesKafkasDefaults() {
         Settings settings = Settings.builder(Map.of()).build();
         assertThat(settings.network().listeners())
@@ -81,7 +89,7 @@ class SettingsDefaultsTest {
                 .containsExactly(Path.of("/tmp/kafka-logs").toAbsolutePath());
         assertThat(settings.configs().get("group.initial.rebalance.delay.ms")).isEqualTo(3000);
         assertThat(settings.network().server().requests()).isEqualTo(new ServerSettings.Requests(104857600, -1L));
-        assertThat(settings.network().server().sockets()).isEqualTo(new ServerSettings.Sockets(102400, -1, 50));
+        assertThat(settings.network().server().sockets()).isEqualTo(new ServerSettings.Sockets(102400, -1, 4096));
         assertThat(settings.transactions())
                 .isEqualTo(new TransactionCoordinatorSettings(
                         50,
