@@ -10,7 +10,8 @@ import java.util.Optional;
  * by {@link PeerConnection}.
  *
  * <p>A node can announce a large response and never send it. So a new buffer has at most 1 MiB at first. When this buffer is
- * full, a buffer of the announced size replaces it.
+ * full, a buffer of the announced size replaces it. A connection for fetches takes a whole buffer of
+ * {@link ResponseBuffers} at once, since each fetch has reserved its memory.
  */
 final class ResponseFrames {
     private static final int BEGINNING_BYTES_MAX = 1 << 20;

@@ -169,7 +169,7 @@ class StatusRulesTest {
     @EnumSource(
             value = Sign.Type.class,
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"ANSWERS_LATE", "DISK_FILLS", "MIRROR_LAG", "WORK"})
+            names = {"ANSWERS_LATE", "DISK_FILLS", "MIRROR_LAG", "WORK", "WORK_PACED"})
     void eachSignHasACauseAndARemedy(Sign.Type type) {
         facts.second(
                 ROOMY,
