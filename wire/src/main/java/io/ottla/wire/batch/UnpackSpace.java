@@ -85,8 +85,14 @@ final class UnpackSpace implements AutoCloseable {
         if (size > LARGEST_BYTES || BYTES_LEFT.getAndUpdate(left -> left < more ? left : left - more) < more) {
             return false;
         }
-        buffer = DirectMemory.allocate(size);
-        return true;
+        try {
+            buffer = DirectMemory.allocate(size);
+            return true;
+        } catch (OutOfMemoryError usedUp) {
+            // No space grows again, since Java collects garbage and waits for half a second before each refusal.
+            BYTES_LEFT.set(0);
+            return false;
+        }
     }
 
     @Override

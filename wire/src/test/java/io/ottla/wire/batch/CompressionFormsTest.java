@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xerial.snappy.Snappy;
 
 /** Tries forms of compressed records that Java's producer never writes, but other libraries may. */
@@ -34,6 +35,8 @@ class CompressionFormsTest {
     private static final BatchRules RULES = BatchRules.DEFAULTS.unpacking(Unpack.ALWAYS);
     private static final byte[] RECORDS =
             ReferenceBatches.bytes(RecordBatch.at(sound(Compression.NONE), 0).records());
+
+    private static final int ZSTD_BLOCK_HEADER_SIZE = 3;
 
     /** LZ4 and zstd share this frame, which has no content. */
     private static final byte[] SKIPPABLE = hex("502a4d180100000007");
@@ -110,6 +113,47 @@ class CompressionFormsTest {
                 .isTrue();
     }
 
+    /** After an empty last block, zstd-jni 1.5 does not compare the sizes. An embedded broker may get that version. */
+    @ParameterizedTest
+    @ValueSource(strings = {"8058", "a0"})
+    void aFrameOfZstdThatExceedsItsStatedSizeIsRefusedAfterALargerFrame(String descriptors) {
+        ByteBuffer large =
+                new BatchBuilder().append(NOW, null, new byte[200_000]).build();
+        byte[] records = ReferenceBatches.bytes(RecordBatch.at(large, 0).records());
+        int firstBytes = 100_000;
+        Form form = form(
+                "false content size",
+                Compression.ZSTD,
+                hex("28b52ffd" + descriptors),
+                littleEndian(140_000, Integer.BYTES),
+                littleEndian(firstBytes << 3, ZSTD_BLOCK_HEADER_SIZE),
+                Arrays.copyOf(records, firstBytes),
+                littleEndian((records.length - firstBytes) << 3, ZSTD_BLOCK_HEADER_SIZE),
+                Arrays.copyOfRange(records, firstBytes, records.length),
+                littleEndian(1, ZSTD_BLOCK_HEADER_SIZE));
+        assertThat(isReadByJava(form.batch())).isFalse();
+
+        assertThat(new Form("with a large window", ReferenceBatches.direct(sound(Compression.ZSTD))).decide(RULES))
+                .isInstanceOf(Admission.Admitted.class);
+        assertThat(new Form(form.name(), ReferenceBatches.direct(form.batch())).decide(RULES))
+                .isInstanceOf(Admission.Refused.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {255, 256, 65_791, 65_792})
+    void eachWidthOfZstdsContentSizeIsUnpackedAtOnce(int size) {
+        Form form = form("content size", Compression.ZSTD, Zstd.compress(new byte[size]));
+        try (UnpackSpace space = UnpackSpace.take()) {
+            assertThat(space.unpack(RecordBatch.at(ReferenceBatches.direct(form.batch()), 0), size))
+                    .isEqualTo(ByteBuffer.allocate(size));
+        }
+    }
+
+    private static byte[] littleEndian(int value, int bytes) {
+        ByteBuffer number = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        return Arrays.copyOf(number.putInt(value).array(), bytes);
+    }
+
     private static boolean isUnpackedAtOnce(Form form) {
         try (UnpackSpace space = UnpackSpace.take()) {
             RecordBatch batch = RecordBatch.at(ReferenceBatches.direct(form.batch()), 0);
@@ -148,10 +192,9 @@ class CompressionFormsTest {
         ByteBuffer batch =
                 new BatchBuilder().append(NOW, null, new byte[valueBytes]).build();
         byte[] records = ReferenceBatches.bytes(RecordBatch.at(batch, 0).records());
-        ByteBuffer sizes = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
-        // The header of the last block has three bytes.
-        sizes.putInt(records.length).putInt(records.length << 3 | 1);
-        return form(name, Compression.ZSTD, hex("28b52ffd" + descriptors), Arrays.copyOf(sizes.array(), 7), records);
+        byte[] contentSize = littleEndian(records.length, Integer.BYTES);
+        byte[] lastBlock = littleEndian(records.length << 3 | 1, ZSTD_BLOCK_HEADER_SIZE);
+        return form(name, Compression.ZSTD, hex("28b52ffd" + descriptors), contentSize, lastBlock, records);
     }
 
     private static boolean isReadByJava(ByteBuffer batch) {

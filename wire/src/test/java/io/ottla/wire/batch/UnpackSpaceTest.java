@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +104,39 @@ class UnpackSpaceTest {
                     .isEqualTo(ErrorCode.NONE);
         } finally {
             taken.forEach(UnpackSpace::close);
+        }
+    }
+
+    @Test
+    void aBatchIsAdmittedWhenDirectMemoryIsUsedUp() throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:MaxDirectMemorySize=64k",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OneCheck.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    /** Checks one batch, in a JVM of its own. */
+    public static final class OneCheck {
+        private OneCheck() {}
+
+        public static void main(String[] args) {
+            ByteBuffer batch = new BatchBuilder()
+                    .compression(Compression.GZIP)
+                    .append(NOW, null, new byte[VALUE_BYTES])
+                    .build();
+            ByteBuffer direct =
+                    ByteBuffer.allocateDirect(batch.remaining()).put(batch).flip();
+            if (BatchAdmission.decide(direct, VERSION, BatchRules.DEFAULTS, NOW) instanceof Admission.Refused refused) {
+                throw new IllegalStateException(refused.reason());
+            }
         }
     }
 

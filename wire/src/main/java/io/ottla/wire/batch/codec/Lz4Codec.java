@@ -22,7 +22,7 @@ public final class Lz4Codec implements Codec {
 
     @Override
     public Unpacker unpacker() {
-        return new Lz4Unpacker();
+        return Lz4Unpacker.isSupported() ? new Lz4Unpacker() : (packed, target) -> Unpacker.DECLINED;
     }
 
     @Override

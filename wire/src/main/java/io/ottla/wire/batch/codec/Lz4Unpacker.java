@@ -1,6 +1,8 @@
 package io.ottla.wire.batch.codec;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.XXHash32;
@@ -32,6 +34,25 @@ final class Lz4Unpacker implements Codec.Unpacker {
 
     private final LZ4SafeDecompressor blocks = LZ4Factory.fastestInstance().safeDecompressor();
     private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
+
+    /**
+     * False for an old library, which the application of an embedded broker may bring. For a match with the invalid
+     * offset 0, its Java code leaves the bytes of an earlier batch in the target.
+     */
+    static boolean isSupported() {
+        int literals = 8;
+        // The literals, a match of four bytes with the offset 0, and the twelve literals that end a block.
+        byte[] block = HexFormat.of().parseHex("80" + "00".repeat(literals) + "0000" + "c0" + "00".repeat(12));
+        ByteBuffer target = ByteBuffer.allocate(64).putInt(literals, -1);
+        try {
+            LZ4Factory.fastestInstance()
+                    .safeDecompressor()
+                    .decompress(ByteBuffer.wrap(block), 0, block.length, target, 0, target.limit());
+            return target.getInt(literals) == 0;
+        } catch (LZ4Exception refused) {
+            return true;
+        }
+    }
 
     @Override
     public int unpack(ByteBuffer packed, ByteBuffer target) {

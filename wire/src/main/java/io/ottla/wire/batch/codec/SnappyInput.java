@@ -28,6 +28,8 @@ final class SnappyInput extends InputStream {
             return in.read();
         } catch (SnappyError e) {
             throw asBadInput(e);
+        } catch (StackOverflowError e) {
+            throw tooManyHeaders(e);
         }
     }
 
@@ -37,12 +39,19 @@ final class SnappyInput extends InputStream {
             return in.read(target, offset, length);
         } catch (SnappyError e) {
             throw asBadInput(e);
+        } catch (StackOverflowError e) {
+            throw tooManyHeaders(e);
         }
     }
 
     @Override
     public void close() throws IOException {
         in.close();
+    }
+
+    /** An old library, which the application of an embedded broker may bring, calls itself for each empty stream. */
+    private static IOException tooManyHeaders(StackOverflowError error) {
+        return new IOException("too many streams in a row are empty", error);
     }
 
     private static IOException asBadInput(SnappyError error) {

@@ -14,6 +14,9 @@ final class ZstdUnpacker implements Codec.Unpacker {
     private static final int DESCRIPTOR_AT = 4;
     private static final int WINDOW_AT = 5;
     private static final int SINGLE_SEGMENT = 0x20;
+    private static final int DICTIONARY_ID = 0x03;
+    private static final int CONTENT_SIZE_SHIFT = 6;
+    private static final int SIZE_OF_TWO_BYTES_MIN = 256;
     private static final int WINDOW_LOG_MIN = 10;
     private static final int WINDOW_BYTES_MAX = 1 << 27;
 
@@ -36,7 +39,9 @@ final class ZstdUnpacker implements Codec.Unpacker {
     @Override
     public int unpack(ByteBuffer packed, ByteBuffer target) {
         long windowBytes = windowBytes(packed);
-        if (packed.getInt(0) != FRAME_MAGIC || windowBytes >= WINDOW_BYTES_MAX) {
+        if (packed.getInt(0) != FRAME_MAGIC
+                || (packed.get(DESCRIPTOR_AT) & DICTIONARY_ID) != 0
+                || windowBytes >= WINDOW_BYTES_MAX) {
             return DECLINED;
         }
         // Content beyond the window could refer to bytes that only a context with a larger buffer still has.
@@ -46,12 +51,27 @@ final class ZstdUnpacker implements Codec.Unpacker {
             int size = target.position();
             target.limit(Math.min(room, size + STEP_BYTES));
             if (context.decompressDirectByteBufferStream(target, packed)) {
-                return packed.hasRemaining() ? DECLINED : target.position();
+                return packed.hasRemaining() || statesOtherSize(packed, target.position())
+                        ? DECLINED
+                        : target.position();
             }
             if (target.position() == size) {
                 return DECLINED;
             }
         }
+    }
+
+    /** After an empty last block, version 1.5 of the library accepts as much content as its reused buffer can hold. */
+    private static boolean statesOtherSize(ByteBuffer packed, int size) {
+        int descriptor = Byte.toUnsignedInt(packed.get(DESCRIPTOR_AT));
+        boolean isSingle = (descriptor & SINGLE_SEGMENT) != 0;
+        int at = isSingle ? WINDOW_AT : WINDOW_AT + 1;
+        return switch (1 << (descriptor >> CONTENT_SIZE_SHIFT)) {
+            case Byte.BYTES -> isSingle && Byte.toUnsignedInt(packed.get(at)) != size;
+            case Short.BYTES -> SIZE_OF_TWO_BYTES_MIN + Character.reverseBytes(packed.getChar(at)) != size;
+            case Integer.BYTES -> Integer.reverseBytes(packed.getInt(at)) != size;
+            default -> Long.reverseBytes(packed.getLong(at)) != size;
+        };
     }
 
     /** The frame's window, rounded down to a power of two. That of a single segment spans all content. */
