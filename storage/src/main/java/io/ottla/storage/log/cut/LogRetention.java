@@ -70,18 +70,25 @@ public final class LogRetention {
 
     /** The pages that {@link #apply} will use. Empty if no segment has expired, or the disk needs room at once. */
     public Optional<Preload> preload(long nowMs) {
-        return preloadOf(guard.runRepeatable(DOING, () -> count(log, retention(), STEP_SEGMENTS, nowMs)), nowMs);
+        return guard.runRepeatable(DOING, () -> {
+            int due = count(log, retention(), STEP_SEGMENTS, nowMs);
+            boolean confirms = due > 0 && log.health.isRepairable() && !usesBucket();
+            return preloadOf(confirms ? Math.min(due, dueAtAnyAge(retention(), nowMs)) : due, due, nowMs);
+        });
     }
 
     /** Like {@link #preload}, for {@link #applyAsFollower}. */
     public Optional<Preload> preloadAsFollower(long nowMs) {
-        return preloadOf(segmentsBeforeStart(), nowMs);
+        int due = segmentsBeforeStart();
+        return preloadOf(due, due, nowMs);
     }
 
-    private Optional<Preload> preloadOf(int segments, long nowMs) {
-        return segments == 0 || log.space.isShort(nowMs)
+    /** @param unread the number of the {@code due} segments that go without a look at their records */
+    private Optional<Preload> preloadOf(int unread, int due, long nowMs) {
+        return due == 0 || log.space.isShort(nowMs)
                 ? Optional.empty()
-                : Optional.of(new LogPreloads(log).ofDeletion(segments));
+                : Optional.of(
+                        new LogPreloads(log).ofDeletion(log.segments.view().subList(unread, due)));
     }
 
     /** True if the step has ended at its limit, so that another one should follow soon. */
@@ -124,12 +131,15 @@ public final class LogRetention {
     }
 
     private int delete(Choice choice, long nowMs) throws IOException {
-        TierConfig tier = log.config().tier();
-        boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
-        int deleted = usesBucket ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
+        int deleted = usesBucket() ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
         // A step may hold its last segment back, for a hole at its end.
         isStepFull = deleted >= STEP_SEGMENTS - 1;
         return deleted;
+    }
+
+    private boolean usesBucket() {
+        TierConfig tier = log.config().tier();
+        return tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
     }
 
     /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
@@ -215,7 +225,7 @@ public final class LogRetention {
      * disk would delete records on all replicas.
      */
     private int confirmed(int count, Retention retention, long nowMs) throws IOException {
-        int atAnyAge = count(log, new Retention(-1, retention.retentionBytes()), STEP_SEGMENTS, nowMs);
+        int atAnyAge = dueAtAnyAge(retention, nowMs);
         for (int i = atAnyAge; i < count; i++) {
             confirmNewest(i, nowMs);
         }
@@ -226,6 +236,10 @@ public final class LogRetention {
                 && log.segments.get(expired).sizeBytes() > 0
                 && log.health.damage().stream().anyMatch(range -> range.contains(log.endOfSegment(expired - 1) - 1));
         return endsInHole ? expired - 1 : expired;
+    }
+
+    private int dueAtAnyAge(Retention retention, long nowMs) throws IOException {
+        return count(log, new Retention(-1, retention.retentionBytes()), STEP_SEGMENTS, nowMs);
     }
 
     private int freeDisk(long nowMs) throws IOException {

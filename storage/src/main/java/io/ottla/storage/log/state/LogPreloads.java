@@ -32,10 +32,10 @@ public record LogPreloads(LogState log) {
         return with(new SegmentPages(log.segments.active()).usedByRoll());
     }
 
-    /** @param count the number of oldest segments that go */
-    public Preload ofDeletion(int count) {
+    /** @param toConfirm the segments whose age is confirmed before they go. All others are deleted unread */
+    public Preload ofDeletion(List<LogSegment> toConfirm) {
         List<FileEnd> files = new ArrayList<>();
-        for (LogSegment segment : log.segments.view().subList(0, count)) {
+        for (LogSegment segment : toConfirm) {
             files.addAll(new SegmentPages(segment).usedByExpiry());
         }
         return with(files);

@@ -24,6 +24,11 @@ public interface DiskWork {
         return forFolder(dir.resolve("history"));
     }
 
+    /** Further threads of a data folder, for preloads. A round of retention may queue one for each partition. */
+    default DiskWork forPreloads(Path dir) {
+        return forFolder(dir.resolve("preloads"));
+    }
+
     /** Runs {@code task} on the calling thread, and passes its outcome to {@code done}. */
     static void run(Runnable task, Consumer<Optional<Throwable>> done) {
         Optional<Throwable> failure = Optional.empty();

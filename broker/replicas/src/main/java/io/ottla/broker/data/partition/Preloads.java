@@ -4,11 +4,13 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.storage.disk.Preload;
 
-/** Runs the {@link Preload}s of a shard's logs on the threads of their log directories. Owned by the shard. */
+/** Runs the {@link Preload}s of a shard's logs on threads that flushes do not need. Owned by the shard. */
 final class Preloads {
     private final Shard shard;
     private final DiskWork threads;
-    private boolean isStopped;
+
+    /** The threads read it too. */
+    private volatile boolean isStopped;
 
     Preloads(Shard shard, DiskWork threads) {
         this.shard = shard;
@@ -19,18 +21,25 @@ final class Preloads {
         submit(preload, () -> {});
     }
 
-    /** The shard gets {@code loaded} after the preload, unless the broker stops. */
+    /** The shard gets {@code loaded} after the preload. During a stop, the message may not come. */
     void run(Preload preload, ShardMessage loaded) {
         submit(preload, () -> shard.sendEvenIfFull(loaded));
     }
 
     private void submit(Preload preload, Runnable then) {
         if (!isStopped) {
-            threads.forFolder(preload.folder().getParent()).submit(preload, outcome -> then.run());
+            threads.forPreloads(preload.folder().getParent())
+                    .submit(() -> loadUnlessStopped(preload), outcome -> then.run());
         }
     }
 
-    /** Called before the threads end. */
+    private void loadUnlessStopped(Preload preload) {
+        if (!isStopped) {
+            preload.run();
+        }
+    }
+
+    /** Skips the queued preloads. Called before the threads end. */
     void stop() {
         isStopped = true;
     }

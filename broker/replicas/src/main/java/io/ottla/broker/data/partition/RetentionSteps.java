@@ -36,19 +36,15 @@ final class RetentionSteps {
 
     /** Like {@link #apply}, but first lets another thread read the pages that the deletion will use. */
     void applyAfter(Preloads preloads, Partition partition, ShardTurn turn) {
-        if (preloading.contains(partition)) {
-            return;
-        }
         Optional<Preload> preload = preloadOf(partition, turn.nowMs());
         if (preload.isEmpty()) {
             apply(partition, turn);
-            return;
+        } else if (preloading.add(partition)) {
+            preloads.run(preload.get(), later -> {
+                preloading.remove(partition);
+                applyIfOnline(partition, later);
+            });
         }
-        preloading.add(partition);
-        preloads.run(preload.get(), later -> {
-            preloading.remove(partition);
-            applyIfOnline(partition, later);
-        });
     }
 
     private static Optional<Preload> preloadOf(Partition partition, long nowMs) {

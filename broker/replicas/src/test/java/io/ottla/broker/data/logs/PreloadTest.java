@@ -76,13 +76,73 @@ class PreloadTest {
                 .hasSize(12);
     }
 
-    @Test
-    void retentionDeletesOnlyAfterThePreload() {
+    private void expireTwoSegmentsAfterARestart() {
         append(11);
         broker.stop();
         broker = broker.startAgain(broker.disk);
         broker.advance(2_000);
         takeLoaded();
+    }
+
+    /** As in a cluster, where retention confirms the age of a segment. */
+    private void makeRepairable() {
+        partition().log().health().watch(() -> {});
+    }
+
+    private void assertDeletionWithoutReadsOfSegments() {
+        beginRetention();
+        broker.settle();
+
+        assertThat(takeLoaded()).containsExactlyInAnyOrder("topic-0", "segment-list");
+        assertThat(partition().log().segmentCount()).isOne();
+    }
+
+    @Test
+    void aSingleNodeDeletesSegmentsUnread() {
+        expireTwoSegmentsAfterARestart();
+        assertDeletionWithoutReadsOfSegments();
+    }
+
+    @Test
+    void segmentsThatGoForTheirSizeAreDeletedUnread() {
+        expireTwoSegmentsAfterARestart();
+        makeRepairable();
+        broker.setConfig("topic", "retention.bytes", "0");
+        assertDeletionWithoutReadsOfSegments();
+    }
+
+    @Test
+    void aFollowerDeletesSegmentsUnread() {
+        expireTwoSegmentsAfterARestart();
+        makeRepairable();
+        assertThat(partition().log().advanceLogStartOffset(10)).isTrue();
+
+        assertThat(partition()
+                        .log()
+                        .retention()
+                        .preloadAsFollower(broker.nowMs())
+                        .orElseThrow()
+                        .files())
+                .extracting(end -> end.file().getFileName().toString())
+                .containsExactly("segment-list");
+    }
+
+    @Test
+    void aDiskThatFillsUpDoesNotWaitForAnEarlierPreload() {
+        expireTwoSegmentsAfterARestart();
+        beginRetention();
+        broker.leaveRoomFor(10_000);
+        broker.advanceShardsOnly(2_000);
+
+        beginRetention();
+
+        assertThat(partition().log().logStartOffset()).isPositive();
+    }
+
+    @Test
+    void retentionDeletesOnlyAfterThePreload() {
+        expireTwoSegmentsAfterARestart();
+        makeRepairable();
 
         beginRetention();
         assertThat(partition().log().logStartOffset()).isZero();
