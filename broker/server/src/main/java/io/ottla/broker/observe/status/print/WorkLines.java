@@ -33,8 +33,8 @@ final class WorkLines {
     }
 
     private record Pace(int brokerId, String logDir, long bytesPerSecond) {
-        String text() {
-            return "broker " + brokerId + ": work in " + Words.name(logDir) + " is slowed to "
+        String text(int logDirs) {
+            return "broker " + brokerId + ": work in " + Words.firstOf(Words.name(logDir), logDirs) + " is slowed to "
                     + Words.size(bytesPerSecond) + "/s, so that producers wait less";
         }
     }
@@ -56,16 +56,15 @@ final class WorkLines {
                 .toList();
     }
 
-    /** Names the disk with the lowest limit, and counts the other disks whose pace holds work back. */
+    /** Names the log directory with the lowest limit, and counts the others whose pace holds work back. */
     private static Optional<String> paceOf(ClusterState state) {
         List<Pace> paces = state.brokers().stream()
                 .flatMap(broker -> broker.signs().stream()
                         .filter(sign -> sign.type() == Sign.Type.WORK_PACED)
                         .map(sign -> new Pace(broker.id(), sign.detail(), sign.amount())))
                 .toList();
-        String others = paces.size() > 1 ? "; " + Words.some(paces.size() - 1L, "other disk") + " too" : "";
         return paces.stream()
                 .min(Comparator.comparingLong(Pace::bytesPerSecond))
-                .map(pace -> pace.text() + others);
+                .map(pace -> pace.text(paces.size()));
     }
 }

@@ -17,7 +17,7 @@ class WorkLinesTest {
         assertThat(WorkLines.of(facts.state()))
                 .singleElement()
                 .asString()
-                .endsWith("broker 3: work in /b is slowed to 21 MiB/s, so that producers wait less; 1 other disk too");
+                .endsWith("broker 3: work in /b and 1 more is slowed to 21 MiB/s, so that producers wait less");
         assertThat(Status.of(facts.state()).findings()).isEmpty();
     }
 }
