@@ -325,25 +325,6 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return largest >= 0 ? largest : log.pool().disk().stat(log.path()).modifiedMs();
     }
 
-    /**
-     * Corrects {@link #newestMs} if the time index is damaged or has lost its end. Reads the batch that the index names,
-     * and the last one. A segment that has itself appended all its batches needs no correction.
-     *
-     * @param endOffset the offset at which the segment ends
-     * @param nowMs a later timestamp is ignored, since it may be damaged itself
-     */
-    public void confirmNewest(long endOffset, long nowMs) throws IOException {
-        if (indexes.hasSeenAllBatches()) {
-            return;
-        }
-        for (long offset : List.of(maxTimestampOffset(), endOffset - 1)) {
-            Optional<RecordBatch> batch = headerAt(offset);
-            if (batch.isPresent() && batch.get().maxTimestamp() <= nowMs) {
-                indexes.noteTimestamp(batch.get());
-            }
-        }
-    }
-
     /** False if the {@code .log} file is empty, or was deleted from outside. */
     public boolean hasStoredBytes() {
         try {

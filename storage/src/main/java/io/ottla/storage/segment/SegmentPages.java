@@ -12,9 +12,6 @@ import java.util.List;
 public record SegmentPages(LogSegment segment) {
     private static final int INDEX_BLOCK_BYTES = 128 << 10;
 
-    /** With default settings, an offset index has up to 2 MiB, and a segment's last batch begins within the last 2 MiB. */
-    private static final int END_BYTES = 2 << 20;
-
     /**
      * Asks the kernel, and never waits for the disk. Readers from {@code offset} up to the result find their place and
      * {@code readBytes} in memory. The result is {@code offset} itself if something is missing.
@@ -66,16 +63,6 @@ public record SegmentPages(LogSegment segment) {
     /** The pages that {@link LogSegment#finish} writes to. */
     public List<FileEnd> usedByRoll() {
         return List.of(FileEnd.forAppend(index().file().path()), FileEnd.forAppend(timeIndexFile()));
-    }
-
-    /** The pages that {@link LogSegment#confirmNewest} reads, if the newest record is at the segment's end. */
-    public List<FileEnd> usedByExpiry() {
-        if (segment.indexes().hasSeenAllBatches()) {
-            return List.of();
-        }
-        return List.of(
-                new FileEnd(index().file().path(), END_BYTES),
-                new FileEnd(segment.file().path(), END_BYTES));
     }
 
     private Path timeIndexFile() {

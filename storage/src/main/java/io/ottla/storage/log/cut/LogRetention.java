@@ -15,6 +15,7 @@ import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.retention.Retention;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentAge;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
@@ -205,7 +206,7 @@ public final class LogRetention {
 
     private void confirmNewest(int index, long nowMs) throws IOException {
         try {
-            log.segments.get(index).confirmNewest(log.endOfSegment(index), nowMs);
+            new SegmentAge(log.segments.get(index)).confirm(log.endOfSegment(index), nowMs);
         } catch (NoSuchFileException | CorruptLogException unreadable) {
             LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
         }

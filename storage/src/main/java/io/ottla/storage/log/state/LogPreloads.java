@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.Preload;
 import io.ottla.storage.disk.Preload.FileEnd;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentAge;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentPages;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public record LogPreloads(LogState log) {
     public Preload ofDeletion(List<LogSegment> toConfirm) {
         List<FileEnd> files = new ArrayList<>();
         for (LogSegment segment : toConfirm) {
-            files.addAll(new SegmentPages(segment).usedByExpiry());
+            files.addAll(new SegmentAge(segment).pagesToConfirm());
         }
         return with(files);
     }
