@@ -228,8 +228,8 @@ final class NodeRules {
         if (!state.seesAllTopics()) {
             return down;
         }
-        String goneForGood =
-                down.remedy() + " Only if " + (ids.size() == 1 ? "it" : "the rack") + " is gone for good, ";
+        String goneForGood = down.remedy() + " Only if " + (ids.size() == 1 ? "it" : "the rack") + " is gone for good, "
+                + replaceVoters(ids);
         List<Partition> own = ids.stream().flatMap(id -> held.get(id).stream()).toList();
         if (own.isEmpty()) {
             return down.remedy(
@@ -247,6 +247,19 @@ final class NodeRules {
         return own.stream().allMatch(one -> one.hasLeader() && one.replicas().size() <= running)
                 ? down.remedy(goneForGood + "move its replicas to the others:", command.toArray(String[]::new))
                 : down;
+    }
+
+    /** The first step after the loss of nodes that are controllers too. Empty for other nodes. */
+    private String replaceVoters(List<Integer> ids) {
+        List<Integer> voters = state.quorum().stream()
+                .flatMap(quorum -> quorum.voters().stream())
+                .map(Quorum.Voter::id)
+                .filter(ids::contains)
+                .toList();
+        return voters.isEmpty()
+                ? ""
+                : "replace " + Words.numbered("controller", voters)
+                        + " (docs/cluster.md#add-or-remove-a-controller), and ";
     }
 
     private Finding silent(Broker broker) {

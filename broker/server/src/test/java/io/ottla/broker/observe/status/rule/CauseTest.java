@@ -46,6 +46,16 @@ class CauseTest {
     }
 
     @Test
+    void aControllerThatIsGoneForGoodIsToBeReplaced() {
+        Facts small = new Facts().topic("t", List.of(1, 2), List.of(1), 1).broker(2, Presence.DOWN);
+
+        assertThat(small.findings().getFirst().remedy()).contains("gone for good, replace controller 2 (docs/");
+
+        small.quorum = Facts.voters(Quorum.State.CAUGHT_UP);
+        assertThat(small.findings().getFirst().remedy()).contains("gone for good, move its replicas");
+    }
+
+    @Test
     void otherBrokersExplainOneWhoseDiskHangs() {
         Sign hang = Sign.ofBroker(Sign.Type.DISK_HANGS, 2, "the disk of /a has not answered");
         facts.broker(2, Presence.DOWN, new SocketTimeoutException())
