@@ -117,7 +117,8 @@ public final class Planner {
         }
         drain(layout.withoutRacksOf(drained), drained);
         return new BalanceException(partition.name() + " would be spread less well over the racks; first add a broker"
-                + " to rack " + from.rack().orElseThrow() + ", or accept that by 'ottla drain --fewer-racks'");
+                + " to rack " + from.rack().orElseThrow()
+                + " and drain the old brokers by their ids, or add --fewer-racks to the drain");
     }
 
     /**

@@ -163,7 +163,7 @@ final class BalanceProgram extends ClientCommand {
                 output.json(plan::toJson);
                 return ExitCode.OK;
             } catch (BalanceException | IOException e) {
-                return fail(ExitCode.FAILED, withLogin.apply(e.getMessage()));
+                return fail(ExitCode.FAILED, withLogin.apply(String.valueOf(e.getMessage())));
             }
         }
     }
