@@ -68,6 +68,10 @@ record Greeting(int correlation, int version) {
                 versions.put(api, VersionRange.of(range.minVersion(), range.maxVersion()));
             }
         }
+        if (error == ErrorCode.NONE) {
+            // A proxy may pass on a broker's newer version, and yet close the connection at that version.
+            versions.computeIfPresent(ApiKey.API_VERSIONS, (api, offered) -> offered.intersect(VersionRange.of(OLDEST, version)));
+        }
         return new Versions(error, versions);
     }
 

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 final class SourceProxy implements AutoCloseable {
     private static final short FETCH_VERSION_MAX = 11;
 
-    /** The source offers ApiVersions up to this version, and closes a mirror's connection at a later one. */
+    /** A mirror's connection is closed at a later version of ApiVersions. */
     volatile int greetingVersionMax = Integer.MAX_VALUE;
 
     /** Changes the records of each partition that has some in an answer. */
@@ -113,8 +113,9 @@ final class SourceProxy implements AutoCloseable {
         ApiMessage answer = ApiMessages.readResponse(api.id(), in, version);
         answers.accept(answer);
         if (answer instanceof ApiVersionsResponse versions) {
-            limit(versions, ApiKey.FETCH, FETCH_VERSION_MAX);
-            limit(versions, ApiKey.API_VERSIONS, greetingVersionMax);
+            versions.apiKeys().stream()
+                    .filter(range -> range.apiKey() == ApiKey.FETCH.id())
+                    .forEach(range -> range.maxVersion(FETCH_VERSION_MAX));
         } else if (answer instanceof OffsetFetchResponse offsets && findsNoOffsets) {
             offsets.topics(List.of());
         } else if (answer instanceof FetchResponse fetched) {
@@ -128,12 +129,6 @@ final class SourceProxy implements AutoCloseable {
         }
         return Encoder.frame(header, headerVersion, answer, version, ByteBuffer::allocate)
                 .bytes();
-    }
-
-    private static void limit(ApiVersionsResponse versions, ApiKey api, int versionMax) {
-        versions.apiKeys().stream()
-                .filter(range -> range.apiKey() == api.id())
-                .forEach(range -> range.maxVersion((short) Math.min(range.maxVersion(), versionMax)));
     }
 
     private void change(FetchResponse.PartitionData partition) {
