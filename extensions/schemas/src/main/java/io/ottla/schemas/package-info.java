@@ -9,7 +9,6 @@
  *   parse    gives a stored schema, with all that it refers to, to its format
  *   format   what a format implements. Avro, Protobuf and JSON Schema are in ottla-schema-formats
  *   payload  finds the schema of a record's key or value
- *   condition  tests the fields of a key or value in JSON
  * </pre>
  */
 package io.ottla.schemas;

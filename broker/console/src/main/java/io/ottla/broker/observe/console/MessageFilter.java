@@ -1,7 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.schema.RecordDecoder;
-import io.ottla.schemas.condition.Where;
+import io.ottla.condition.Where;
 import io.ottla.wire.batch.BatchRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

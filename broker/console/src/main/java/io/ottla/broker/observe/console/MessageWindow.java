@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
-import io.ottla.schemas.condition.Where;
+import io.ottla.condition.Where;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

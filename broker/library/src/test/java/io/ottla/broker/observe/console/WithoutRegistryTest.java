@@ -61,9 +61,7 @@ class WithoutRegistryTest {
             visit.destroyForcibly();
         }
 
-        // The search of messages has its conditions from the module of the schemas, but these work on plain JSON.
         assertThat(Files.readAllLines(folder.resolve("classes")))
-                .filteredOn(line -> !line.contains("] io.ottla.schemas.condition."))
                 .filteredOn(line -> line.matches(".*] io[.]ottla[.]((broker[.])?schemas[.]|\\S*[.]MessagePage ).*"))
                 .singleElement()
                 .asString()

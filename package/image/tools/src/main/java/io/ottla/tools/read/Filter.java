@@ -3,7 +3,7 @@ package io.ottla.tools.read;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ottla.schemas.condition.Where;
+import io.ottla.condition.Where;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.Part;

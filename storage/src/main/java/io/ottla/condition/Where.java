@@ -1,4 +1,4 @@
-package io.ottla.schemas.condition;
+package io.ottla.condition;
 
 import java.util.ArrayList;
 import java.util.List;

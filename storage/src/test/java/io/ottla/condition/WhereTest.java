@@ -1,4 +1,4 @@
-package io.ottla.schemas.condition;
+package io.ottla.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

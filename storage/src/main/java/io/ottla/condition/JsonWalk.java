@@ -1,4 +1,4 @@
-package io.ottla.schemas.condition;
+package io.ottla.condition;
 
 import io.ottla.storage.json.Json;
 import java.util.List;

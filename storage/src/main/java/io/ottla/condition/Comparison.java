@@ -1,4 +1,4 @@
-package io.ottla.schemas.condition;
+package io.ottla.condition;
 
 import java.math.BigDecimal;
 import java.util.Optional;
