@@ -7,6 +7,7 @@ import java.util.Set;
 
 /** Checks the configuration of a client metrics subscription (KIP-714). */
 public final class ClientMetricsCheck {
+    private static final int PATTERN_LENGTH_MAX = 4_096;
 
     private static final int MIN_INTERVAL_MS = 100;
     private static final int MAX_INTERVAL_MS = 3_600_000;
@@ -58,6 +59,15 @@ public final class ClientMetricsCheck {
     }
 
     private static boolean isPattern(String text) {
-        return ClientPattern.compile(text).isPresent();
+        if (text.length() > PATTERN_LENGTH_MAX || !BoundedPattern.takesTicks(text)) {
+            throw new InvalidConfigException("Illegal client matching pattern: a pattern has at most "
+                    + PATTERN_LENGTH_MAX + " characters, demands at most 999 repeats, and has no flag x");
+        }
+        try {
+            BoundedPattern.of(text);
+            return true;
+        } catch (BoundedPattern.Unusable wrongSyntax) {
+            return false;
+        }
     }
 }

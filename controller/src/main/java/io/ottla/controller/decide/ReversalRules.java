@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClusterImage;
@@ -7,7 +8,6 @@ import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
-import java.util.regex.PatternSyntaxException;
 
 /** The rules for a topic's way into the state {@code reversing}, and out of it. */
 record ReversalRules(TopicImage topic, ClusterImage image) {
@@ -35,8 +35,8 @@ record ReversalRules(TopicImage topic, ClusterImage image) {
         try {
             return pattern != null
                     && !topic.name().startsWith("__")
-                    && topic.name().matches(pattern);
-        } catch (PatternSyntaxException invalid) {
+                    && BoundedPattern.of(pattern).test(topic.name());
+        } catch (BoundedPattern.Unusable unusable) {
             return false;
         }
     }

@@ -116,18 +116,15 @@ final class Handlers {
 
     private AutoCreation autoCreation(Optional<ProvisionWiring> provision) {
         Map<String, Supplier<NewTopic>> planned = new HashMap<>(plannedTopics());
-        Predicate<String> isReserved = namesOfMirrors();
+        List<AutoCreation.Reservation> reservations = new ArrayList<>();
+        if (settings.configs().namesSources()) {
+            reservations.add(MirrorWiring.chosenNames(settings, controller::image));
+        }
         if (provision.isPresent()) {
             provision.get().plannedTopics().forEach(planned::putIfAbsent);
-            isReserved = isReserved.or(provision.get().pendingNames());
+            reservations.add(provision.get().pendingNames());
         }
-        return new AutoCreation(commands::createTopics, planned, isReserved);
-    }
-
-    private Predicate<String> namesOfMirrors() {
-        return settings.configs().namesSources()
-                ? MirrorWiring.chosenNames(settings, controller::image)
-                : name -> false;
+        return new AutoCreation(commands::createTopics, planned, reservations);
     }
 
     /** With the cluster's defaults, the registry's topic would lose its schemas. */

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.api.discovery.AutoCreation;
 import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.MirrorSettings;
@@ -35,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The copying from other clusters. Loaded only if the settings name a source. */
@@ -73,12 +73,11 @@ final class MirrorWiring implements BrokerPart {
                         network.fetchMemory().fresh()));
     }
 
-    static Predicate<String> chosenNames(Settings settings, Supplier<ClusterImage> images) {
-        return new ChosenNames(
-                MirrorSettings.of(settings.configs().given()).stream()
-                        .map(MirrorSettings::name)
-                        .toList(),
-                images);
+    static AutoCreation.Reservation chosenNames(Settings settings, Supplier<ClusterImage> images) {
+        List<String> sources = MirrorSettings.of(settings.configs().given()).stream()
+                .map(MirrorSettings::name)
+                .toList();
+        return new ChosenNames(sources, images)::among;
     }
 
     private static Map<String, String> usersAt(List<MirrorSettings> sources) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.api.discovery.AutoCreation;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.ProvisionSettings;
 import io.ottla.broker.config.SettingsException;
@@ -32,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,8 +86,8 @@ final class ProvisionWiring implements BrokerPart {
     }
 
     /** The names that automatic creation must leave to this part for now. */
-    Predicate<String> pendingNames() {
-        return additions::isPending;
+    AutoCreation.Reservation pendingNames() {
+        return names -> names.stream().filter(additions::isPending).collect(Collectors.toSet());
     }
 
     /** With these, a topic that a client asks for after its deletion returns as it is declared. */

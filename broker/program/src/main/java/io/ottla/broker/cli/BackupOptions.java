@@ -4,6 +4,7 @@ import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.config.BackupPlace;
+import io.ottla.controller.configdef.BoundedPattern;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -217,9 +218,9 @@ final class BackupOptions {
         }
         return new Backup.Order(
                 new Selection(
-                        Pattern.compile(parsed.matchedOptionValue(TOPICS, ".*")),
-                        Pattern.compile(parsed.matchedOptionValue(EXCLUDE, "")),
-                        Pattern.compile(parsed.matchedOptionValue(GROUPS, ".*")),
+                        BoundedPattern.of(parsed.matchedOptionValue(TOPICS, ".*")),
+                        BoundedPattern.of(parsed.matchedOptionValue(EXCLUDE, "")),
+                        BoundedPattern.of(parsed.matchedOptionValue(GROUPS, ".*")),
                         MirrorProgram.accepted(parsed)),
                 parsed.matchedOptionValue(FULL, false),
                 number(parsed, THROTTLE).orElse(Long.MAX_VALUE),
@@ -268,7 +269,7 @@ final class BackupOptions {
     }
 
     private static Predicate<String> matching(ParseResult parsed, String option, String otherwise) {
-        return Pattern.compile(parsed.matchedOptionValue(option, otherwise)).asMatchPredicate();
+        return BoundedPattern.of(parsed.matchedOptionValue(option, otherwise));
     }
 
     private static ParameterException wrong(ParseResult parsed, String message) {

@@ -14,6 +14,7 @@ import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
@@ -135,7 +136,7 @@ final class BackupProgram extends ClientCommand {
         Optional<JsonObject> result = Optional.empty();
         try {
             result = Optional.of(work.on(store));
-        } catch (LastingException refusal) {
+        } catch (LastingException | BoundedPattern.Unusable refusal) {
             store.job().problem(refusal.getMessage());
         } catch (IOException failure) {
             store.job()

@@ -66,6 +66,17 @@ class BackupGapsTest extends TwoBackupSites {
     }
 
     @Test
+    void aPatternThatBacktracksEndsTheRunInsteadOfLeavingOutATopic() throws Exception {
+        String hardName = "customerorderfulfilmentnotificationsretry";
+        old.site.create(hardName, Map.of());
+
+        CommandRun run = old.run("create", "--topics", "orders|(([a-z]+-?)+[.])+events|customer.*");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("takes too many steps for the name '" + hardName + "'");
+    }
+
+    @Test
     void topicsWithoutSchemasNeedNoRegistry() throws Exception {
         addSchemas(old, "paid");
         assertThat(old.succeed("create", "--topics", "orders")).doesNotContain("_schemas");

@@ -65,6 +65,40 @@ class MirrorAdviceTest {
     }
 
     @Test
+    void aPatternThatBacktracksHoldsUpNoClientAndIsNamedUntilItIsSimpler() throws Exception {
+        String hardName = "customerorderfulfilmentnotificationsretry_1";
+        String hardPattern = "in|(([a-z]+-?)+[.])+events";
+        String cause = "takes too many steps for the name '" + hardName + "'";
+        sites.succeed("start", "old", "--topics", hardPattern);
+        sites.awaitCopy("in");
+
+        try (var consumer = mirror.consumer("creator")) {
+            assertThat(consumer.partitionsFor(hardName)).hasSize(1);
+            assertThat(consumer.partitionsFor("shop.events")).isEmpty();
+        }
+
+        source.create(hardName, Map.of());
+        Await.until(() -> sites.succeed("status").contains(cause));
+        assertThat(sites.run("start", "old", "--topics", hardPattern).err()).contains(cause);
+        assertThat(sites.run("promote", "old", "--dry-run").err()).contains("no inventory could be taken");
+
+        sites.succeed("start", "old", "--topics", "in|[a-z.-]+[.]events");
+        assertThat(promotions.succeed()).contains("Promoted 1 topic");
+    }
+
+    @Test
+    void theOffsetsAreCopiedAgainAfterAGroupsIdHasExhaustedTheStack() throws Exception {
+        sites.succeed("start", "old", "--topics", "in", "--groups", "([a-z]|-)+");
+        source.commit("a".repeat(30_000), "in", new OffsetAndMetadata(0));
+        Await.until(() -> sites.succeed("status").contains("takes too many steps for the name 'aaa"));
+        source.commit("late", "in", new OffsetAndMetadata(0));
+
+        sites.succeed("start", "old", "--topics", "in", "--groups", "[a-z-]+");
+
+        Await.until(() -> mirror.committed("late", "in") != null);
+    }
+
+    @Test
     void aStoppedPartitionIsRefusedBeforeProducersAreMoved() throws Exception {
         sites.succeed("start", "old", "--topics", "in");
         mirror.configure("in", "ottla.mirror.stopped", "0:diverged");

@@ -1,5 +1,6 @@
 package io.ottla.broker.transfer;
 
+import io.ottla.controller.configdef.BoundedPattern;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
@@ -34,7 +35,7 @@ public record GroupNames(Set<String> names, boolean areAll) {
         GroupNames found = alternatives(tokens);
         Set<String> names = new TreeSet<>(found.names);
         names.remove("");
-        names.removeIf(Pattern.compile(pattern).asMatchPredicate().negate());
+        names.removeIf(BoundedPattern.of(pattern).negate());
         return new GroupNames(names, found.areAll && tokens.isEmpty());
     }
 

@@ -65,7 +65,7 @@ final class GroupSurvey {
                 .map(SavedGroup::id)
                 .collect(Collectors.toSet());
         Set<String> knownIds =
-                new TreeSet<>(GroupNames.of(selection.groups().pattern()).names());
+                new TreeSet<>(GroupNames.of(selection.groups().text()).names());
         knownIds.addAll(formerIds);
         this.reader = new GroupReader(
                 brokers,
@@ -121,7 +121,7 @@ final class GroupSurvey {
 
     /** Returns the gaps of groups that the cluster does not show. Call this after {@link #read}. */
     List<Gap> unlisted() throws IOException {
-        GroupNames named = GroupNames.of(selection.groups().pattern());
+        GroupNames named = GroupNames.of(selection.groups().text());
         List<Gap> gaps = new ArrayList<>();
         if (!named.areAll() && !topics.isEmpty() && reader.unlisted().mayExist(Topics.all(brokers))) {
             gaps.add(HiddenNames.Wording.OF_BACKUP.unlistedGroups(topics.keySet()));

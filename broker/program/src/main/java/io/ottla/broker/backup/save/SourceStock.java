@@ -173,8 +173,8 @@ final class SourceStock {
 
     private void findHidden(Reply<List<Acl>> acls) throws IOException {
         var hidden = new HiddenNames(brokers, shown::containsKey, acls, HiddenNames.Wording.OF_BACKUP);
-        hidden.groups(selection.groups().pattern(), savedNames).ifPresent(gaps::add);
-        hidden.topics(selection.topics().pattern(), selection::excludes).ifPresent(gaps::add);
+        hidden.groups(selection.groups().text(), savedNames).ifPresent(gaps::add);
+        hidden.topics(selection.topics().text(), selection::excludes).ifPresent(gaps::add);
         hidden.schemas(savedNames).ifPresent(schemaGaps::add);
         gaps.addAll(hidden.changelogs(groups));
     }
@@ -190,7 +190,7 @@ final class SourceStock {
         });
         // If nothing stays behind, such a part is meant for later topics.
         if (!left.isEmpty()) {
-            PatternParts.unmatchedTopics(selection.topics().pattern(), shown.keySet())
+            PatternParts.unmatchedTopics(selection.topics().text(), shown.keySet())
                     .ifPresent(gaps::add);
         }
     }

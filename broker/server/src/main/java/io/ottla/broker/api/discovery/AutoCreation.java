@@ -10,10 +10,11 @@ import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,14 +24,19 @@ import java.util.function.Supplier;
 public final class AutoCreation {
     private final TopicCreator creator;
     private final Map<String, Supplier<NewTopic>> planned;
-    private final Predicate<String> isReserved;
+    private final List<Reservation> reservations;
+
+    /** Names of topics that the brokers themselves will create. */
+    public interface Reservation {
+        Set<String> among(Collection<String> names);
+    }
 
     /**
      * @param planned the topics that have settings of their own, by their names
-     * @param isReserved true for the names of mirrors, and of declared topics that the broker has yet to create
+     * @param reservations the names of mirrors, and of declared topics that the broker has yet to create
      */
-    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned, Predicate<String> isReserved) {
-        this.isReserved = isReserved;
+    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned, List<Reservation> reservations) {
+        this.reservations = reservations;
         this.creator = creator;
         this.planned = planned;
     }
@@ -41,8 +47,10 @@ public final class AutoCreation {
      * @param done gets the errors by topic name, maybe on another thread. It is an error if a topic already exists
      */
     public void create(Collection<String> names, Actor actor, Consumer<Map<String, ApiError>> done) {
+        Set<String> reserved = new HashSet<>();
+        reservations.forEach(reservation -> reserved.addAll(reservation.among(names)));
         List<NewTopic> topics = names.stream()
-                .filter(name -> !InternalTopics.contains(name) && !isReserved.test(name))
+                .filter(name -> !InternalTopics.contains(name) && !reserved.contains(name))
                 .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
                 .toList();
         if (topics.isEmpty()) {

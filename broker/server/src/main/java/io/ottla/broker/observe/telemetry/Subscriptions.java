@@ -1,8 +1,8 @@
 package io.ottla.broker.observe.telemetry;
 
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.configdef.ClientMetricsCheck;
-import io.ottla.controller.configdef.ClientPattern;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
@@ -12,34 +12,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The subscriptions of the cluster at one moment, as {@code kafka-client-metrics} sets them. Immutable. */
 final class Subscriptions {
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
+    private static final int MATCH_STEPS_MAX = 100_000;
 
     private final ConfigsImage source;
     private final List<Subscription> all = new ArrayList<>();
 
     /** @param match a pattern for some of a client's {@linkplain ClientIdentity#selectors selectors} */
-    private record Subscription(Map<String, Pattern> match, Terms terms) {
+    private record Subscription(Map<String, BoundedPattern> match, Terms terms) {
         static Subscription of(Map<String, String> configs) {
             ConfigValues values =
                     new ConfigValues(ConfigDefinitions.clientMetrics().parse(configs));
-            Map<String, Pattern> match = new TreeMap<>();
+            Map<String, BoundedPattern> match = new TreeMap<>();
             for (String entry : values.list("match")) {
                 String[] parts = entry.split("=", -1);
-                match.put(
-                        parts[0].trim(), ClientPattern.compile(parts[1].trim()).orElseThrow());
+                match.put(parts[0].trim(), BoundedPattern.of(parts[1].trim(), MATCH_STEPS_MAX));
             }
             return new Subscription(match, new Terms(values.list("metrics"), values.intValue("interval.ms")));
         }
 
         boolean matches(Map<String, String> selectors) {
-            return match.entrySet().stream()
-                    .allMatch(entry -> MeteredText.matches(entry.getValue(), selectors.get(entry.getKey())));
+            try {
+                return match.entrySet().stream().allMatch(entry -> entry.getValue().test(selectors.get(entry.getKey())));
+            } catch (BoundedPattern.Unusable tooHard) {
+                return false;
+            }
         }
     }
 

@@ -34,7 +34,7 @@ class AutoCreationTest {
         MetadataHandler handler = new MetadataHandler(
                 cluster::image,
                 new NodeAddresses(1, Set.of()),
-                Optional.of(new AutoCreation(creator, Map.of(), name -> false)));
+                Optional.of(new AutoCreation(creator, Map.of(), List.of())));
         return Calls.call(handler, version, request, MetadataResponse::read);
     }
 

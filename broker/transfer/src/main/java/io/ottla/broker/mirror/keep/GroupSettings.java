@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.ReadingGroup;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Gives groups the settings that they have at the source, until their topics are promoted. A key is deleted only if it
@@ -86,7 +86,7 @@ final class GroupSettings {
             Set<String> ids = new TreeSet<>(configured.get());
             ids.addAll(copiedKeys.keySet());
             ids.stream()
-                    .filter(Pattern.compile(round.choice.groups()).asMatchPredicate())
+                    .filter(BoundedPattern.of(round.choice.groups()))
                     .forEach(id -> candidates.put(id, new Candidate(followed, true)));
         }
         for (SourceGroups.Group group : groups.all()) {

@@ -11,6 +11,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.broker.transfer.stock.Stock;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.BrokerRegistration;
@@ -27,7 +28,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.PatternSyntaxException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -217,7 +217,7 @@ public final class Keeper {
                     round.problems(),
                     Optional.empty());
             return new Found(report, OptionalLong.of(begunMs));
-        } catch (IOException | PatternSyntaxException e) {
+        } catch (IOException | BoundedPattern.Unusable e) {
             return new Found(found.report().with(List.of(e.getMessage())), found.begunMs());
         }
     }

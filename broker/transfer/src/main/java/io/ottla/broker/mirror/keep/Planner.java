@@ -10,6 +10,7 @@ import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Tries a source with a user's choice, before anything is stored: the login, the rights, and the names of the topics. */
@@ -56,7 +56,7 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
                     round.problems(),
                     round.problems().isEmpty() ? warnings(round, choice, topics.keySet()) : List.of(),
                     reversals);
-        } catch (IOException | PatternSyntaxException e) {
+        } catch (IOException | BoundedPattern.Unusable e) {
             return MirrorPlan.failed(e.getMessage());
         }
     }

@@ -12,6 +12,7 @@ import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.broker.transfer.stock.NameRange;
 import io.ottla.broker.transfer.stock.ReadingGroup;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the offsets that the source's groups have in the topics of mirrors. Works with Kafka 2.1 and later. */
@@ -85,7 +85,7 @@ final class SourceGroups {
      */
     static SourceGroups read(Round round, boolean proves, Set<String> seenIds) {
         SourceGroups groups = new SourceGroups(round);
-        Predicate<String> isWanted = Pattern.compile(round.choice.groups()).asMatchPredicate();
+        Predicate<String> isWanted = BoundedPattern.of(round.choice.groups());
         GroupNames named = GroupNames.of(round.choice.groups());
         Set<String> knownIds = new TreeSet<>(named.names());
         seenIds.stream().filter(isWanted).forEach(knownIds::add);

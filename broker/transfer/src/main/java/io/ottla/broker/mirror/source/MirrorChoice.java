@@ -1,6 +1,7 @@
 package io.ottla.broker.mirror.source;
 
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
 import java.util.List;
@@ -10,8 +11,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /**
  * The orders of {@code ottla mirror start} for one source. They are dynamic settings of all brokers, and hold neither
@@ -67,11 +66,11 @@ public record MirrorChoice(
     /**
      * The topics that are to be mirrors. Those of the source's own coordinators never are.
      *
-     * @throws PatternSyntaxException when the pattern is invalid
+     * @throws BoundedPattern.Unusable when the pattern is invalid. The result throws it for a name that is too hard
      */
     public Predicate<String> wantedTopics() {
         Predicate<String> matches =
-                topics.isPresent() ? Pattern.compile(topics.get()).asMatchPredicate() : name -> false;
-        return matches.and(name -> !name.startsWith("__"));
+                topics.isPresent() ? BoundedPattern.of(topics.get()) : name -> false;
+        return name -> !name.startsWith("__") && matches.test(name);
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +92,7 @@ public record HiddenNames(BrokerCalls source, Predicate<String> isShown, Reply<L
 
     /** Where the user may do all that no ACL names, the names in the ACLs are the hidden ones. */
     public Optional<Gap> topics(String pattern, Predicate<String> isExcluded) throws IOException {
-        Predicate<String> matches = Pattern.compile(pattern).asMatchPredicate();
+        Predicate<String> matches = BoundedPattern.of(pattern);
         Stream<NameRange> guarded = acls.value().stream()
                 .filter(acl -> acl.resourceType() == ResourceKind.TOPIC.code()
                         && !acl.resourceName().equals(Acl.WILDCARD))

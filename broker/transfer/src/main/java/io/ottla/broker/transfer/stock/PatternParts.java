@@ -1,6 +1,7 @@
 package io.ottla.broker.transfer.stock;
 
 import io.ottla.broker.observe.status.Names;
+import io.ottla.controller.configdef.BoundedPattern;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** Finds the parts of a regular expression that match no name, and so may be misspelt. Pure. */
 public final class PatternParts {
@@ -36,7 +36,7 @@ public final class PatternParts {
     /** Returns the alternatives, at any depth, by which no name matches. Those that exclude names do not count. */
     static List<String> unmatched(String pattern, Collection<String> names) {
         List<String> matching = names.stream()
-                .filter(Pattern.compile(pattern).asMatchPredicate())
+                .filter(BoundedPattern.of(pattern))
                 .toList();
         if (matching.isEmpty()) {
             return pattern.equals(".*") ? List.of() : List.of(pattern);
@@ -76,8 +76,8 @@ public final class PatternParts {
         try {
             String marked =
                     pattern.substring(0, position) + "(?<passed>)" + pattern.substring(position) + "\\k<passed>";
-            return names.stream().anyMatch(Pattern.compile(marked).asMatchPredicate());
-        } catch (PatternSyntaxException tooRare) {
+            return names.stream().anyMatch(BoundedPattern.of(marked));
+        } catch (BoundedPattern.Unusable tooRare) {
             return true;
         }
     }
