@@ -9,7 +9,6 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.TlsSockets;
 import io.ottla.compat.tool.ToolProcess;
-import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -75,11 +74,6 @@ final class HttpNode implements AutoCloseable {
         tls = hasTls ? Optional.of(TlsSockets.contextTrusting(certificates.resolve("ca.pem"))) : Optional.empty();
         target = new OttlaProcess(settings, Installation.ottlaHome(), List.of("-XX:NativeMemoryTracking=summary"));
         target.start();
-        // Kafka's port responds first, and the registry last.
-        Await.until(
-                Duration.ofMillis(PATIENCE_MS),
-                () -> "the registry to serve",
-                () -> ask(Port.SCHEMAS, CAREFUL, HttpCall.get("/subjects")).startsWith("200"));
     }
 
     Target target() {

@@ -182,6 +182,7 @@ public final class NodeStart {
             node.progress().complete();
         }
         metadataDisk.beginFilling();
+        Optional<String> registryUrl = serveRegistry(registry, controller);
         if (readiness.isPresent()) {
             tellOfReadiness(readiness.get(), controller);
         }
@@ -199,9 +200,7 @@ public final class NodeStart {
                 node.metrics(),
                 metricsEndpoint,
                 consoleEndpoint,
-                registry.isPresent()
-                        ? Optional.of(registry.get().serve(broker.orElseThrow(), controller))
-                        : Optional.empty(),
+                registryUrl,
                 node.parts());
     }
 
@@ -283,6 +282,13 @@ public final class NodeStart {
 
     private Optional<RegistryListener> openRegistry(Optional<TlsEndpoints> tls) throws IOException {
         return settings.schemasListener().isPresent() ? Optional.of(new RegistryListener(node, tls)) : Optional.empty();
+    }
+
+    /** Comes before the node is ready. It does not wait for the topic of schemas, which may have no leader. */
+    private Optional<String> serveRegistry(Optional<RegistryListener> registry, Controller controller) {
+        return registry.isPresent()
+                ? Optional.of(registry.get().serve(broker.orElseThrow(), controller))
+                : Optional.empty();
     }
 
     private void serve(

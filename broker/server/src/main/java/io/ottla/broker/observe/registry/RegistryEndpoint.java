@@ -22,16 +22,20 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
  * Serves the schema registry over HTTP or HTTPS. The port is opened before the broker writes anything. Until {@link
- * #serve}, it answers that the broker is starting.
+ * #serve}, a request waits for a few seconds, and then gets the response that the broker is starting.
  */
 public final class RegistryEndpoint implements AutoCloseable {
     private static final long ANSWER_PATIENCE_MS = 50_000;
+
+    /** Covers an ordinary start. During a long recovery, a client should soon try another broker. */
+    private static final long START_PATIENCE_MS = 8_000;
 
     /** A body takes several times its size while it is decoded and parsed. */
     private static final int SHARE_BYTES =
@@ -42,8 +46,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     private final Metrics metrics;
     private final BodyRoom.Shared room = new BodyRoom.Shared(SHARE_BYTES);
 
-    /** Null until {@link #serve}. */
-    private volatile Serving serving;
+    private final CompletableFuture<Serving> serving = new CompletableFuture<>();
 
     private record Serving(SchemaService service, Gate gate) {}
 
@@ -66,7 +69,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     }
 
     public void serve(SchemaService service, Gate gate) {
-        serving = new Serving(service, gate);
+        serving.complete(new Serving(service, gate));
         metrics.gauge(
                 MetricName.of("schema_subjects"),
                 () -> service.known().catalog().subjects().size());
@@ -79,10 +82,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try {
             guard.check(exchange.method(), exchange::header);
-            Serving now = serving;
-            if (now == null) {
-                throw new Refusal(Reason.BUSY, "The broker is starting.");
-            }
+            Serving now = awaitServing();
             ConnectionInfo connection = now.gate().connectionOf(exchange);
             try {
                 answer(exchange, now.service(), now.gate().admit(exchange, connection));
@@ -91,6 +91,17 @@ public final class RegistryEndpoint implements AutoCloseable {
             }
         } catch (Refusal refusal) {
             send(exchange, Response.error(refusal.reason(), refusal.getMessage()));
+        }
+    }
+
+    private Serving awaitServing() throws IOException {
+        try {
+            return serving.get(START_PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the request has ended", e);
+        } catch (ExecutionException | TimeoutException late) {
+            throw new Refusal(Reason.BUSY, "The broker is starting.");
         }
     }
 
