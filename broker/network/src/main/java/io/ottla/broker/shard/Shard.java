@@ -40,6 +40,9 @@ public final class Shard {
     /** Null in virtual time, where a turn takes no time. */
     private LongSupplier steadyClockMs;
 
+    /** Null until a message fails. A client may repeat a request that fails without end. */
+    private LineLimit failureLines;
+
     /**
      * @param index the shard's place among the broker's shards
      * @param inboxCapacity how many messages may wait. It should be well above the limits on requests in flight, so
@@ -184,7 +187,12 @@ public final class Shard {
         try {
             message.deliver(turn);
         } catch (RuntimeException e) {
-            LOG.error("Shard {}: {} failed", index, message, e);
+            if (failureLines == null) {
+                failureLines = new LineLimit(more -> LOG.error("Shard {}: {} more messages failed", index, more));
+            }
+            if (failureLines.admits(turn)) {
+                LOG.error("Shard {}: {} failed", index, message, e);
+            }
             fail(message, e);
         }
     }

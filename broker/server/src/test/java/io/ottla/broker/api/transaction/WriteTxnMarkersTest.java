@@ -11,6 +11,7 @@ import io.ottla.broker.coordinator.guard.Transactions.Producer;
 import io.ottla.broker.coordinator.runtime.DiaryTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.dispatch.Calls;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
@@ -74,6 +75,21 @@ class WriteTxnMarkersTest {
         assertThat(only(broker.call(handler, LAST, sameEpoch))).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(only(broker.call(handler, LAST, request(marker(new Producer(9, 1), 2, 0)))))
                 .isEqualTo(ErrorCode.NONE);
+    }
+
+    /** No marker can be built without a producer id, so each request fails on the partition's shard. */
+    @Test
+    void requestsThatKeepFailingLogFewStackTraces() {
+        WriteTxnMarkersRequest withoutProducer = request(marker(new Producer(-1, 0), 0, 0));
+        try (LogLines log = new LogLines("io.ottla")) {
+            for (int i = 0; i < 100; i++) {
+                assertThat(only(broker.call(handler, LAST, withoutProducer))).isNotEqualTo(ErrorCode.NONE);
+            }
+            broker.advance(60_000);
+
+            assertThat(log.everything()).contains("a transactional batch needs a producer");
+            assertThat(log.warnings()).hasSize(21).last().asString().contains("80 more");
+        }
     }
 
     @Test
