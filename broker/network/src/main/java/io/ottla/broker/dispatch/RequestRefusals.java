@@ -7,6 +7,7 @@ import io.ottla.broker.refusal.Refusal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
@@ -45,11 +46,21 @@ public final class RequestRefusals {
         }
         // Another broker handles its errors itself, and reports those that last. It cannot tell which right it lacks.
         ResponseErrors.in(request, response, topicNames)
+                .filter(found -> !isUnusedInternalTopic(response, found))
                 .flatMap(found -> refusalOf(context, request, response, found).stream())
                 .filter(refusal -> refusal.cause() == Cause.ACL_MISSING || !OwnCallers.include(context.clientId()))
                 .limit(PER_RESPONSE_MAX)
                 .distinct()
                 .forEach(context::refuse);
+    }
+
+    /** The brokers create an internal topic at its first use. Mirrors and monitors ask for its metadata before that. */
+    private static boolean isUnusedInternalTopic(ApiMessage response, ResponseErrors.Found found) {
+        return response instanceof MetadataResponse
+                && found.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                && found.resource()
+                        .filter(topic -> TopicNames.isInternal(topic.name()))
+                        .isPresent();
     }
 
     private static Optional<Refusal> refusalOf(

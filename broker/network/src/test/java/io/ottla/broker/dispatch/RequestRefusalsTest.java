@@ -13,12 +13,15 @@ import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.JoinGroupResponse;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** An error in a response counts against the client or against the broker, depending on who has caused it. */
@@ -26,12 +29,16 @@ class RequestRefusalsTest {
     private static final short SERVER_ERROR = ErrorCode.UNKNOWN_SERVER_ERROR.code();
 
     private static List<String> causesOf(ApiMessage request, ApiMessage response) {
-        var refusals = new Refusals(new MetricsRegistry(), () -> 0);
+        var nowMs = new AtomicLong();
+        var refusals = new Refusals(new MetricsRegistry(), nowMs::get);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         var connection = new ConnectionInfo(1, "OUTSIDE", address, address, new Attachments(refusals, "SSL"));
         var context =
                 new RequestContext(connection, Principal.ANONYMOUS, (short) 9, 1, "node-2", 0, 0, Access.UNLIMITED);
-        RequestRefusals.note(context, request, response, id -> null);
+        // Some causes count only if they are repeated.
+        while (nowMs.addAndGet(1_000) < 30_000) {
+            RequestRefusals.note(context, request, response, id -> null);
+        }
         return refusals.recent().stream()
                 .map(tally -> tally.latest().cause().id())
                 .toList();
@@ -64,6 +71,21 @@ class RequestRefusalsTest {
                 .containsExactly("server-error");
         assertThat(causesOf(new JoinGroupRequest(), new JoinGroupResponse().errorCode(SERVER_ERROR)))
                 .containsExactly("server-error");
+    }
+
+    /** A mirror keeps asking for this topic, which the source creates only for its first group. */
+    @Test
+    void askingForAnInternalTopicBeforeItsFirstUseIsNoMistake() {
+        assertThat(causesOf(new MetadataRequest(), lacking("__consumer_offsets")))
+                .isEmpty();
+        assertThat(causesOf(new MetadataRequest(), lacking("ordres"))).containsExactly("topic-missing");
+    }
+
+    private static MetadataResponse lacking(String name) {
+        var topic = new MetadataResponse.MetadataResponseTopic()
+                .name(name)
+                .errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
+        return new MetadataResponse().topics(List.of(topic));
     }
 
     @Test
