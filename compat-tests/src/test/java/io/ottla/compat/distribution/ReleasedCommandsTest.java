@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ToolProcess;
+import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that the commands, options, variables and kinds of findings of the release 1.0.0 (commit 5d544def7) still
  * exist. {@link #main} took {@code commands-1.0.0.txt} from that release's help, and it is never made anew.
- * The files of later releases have the lines that they add.
+ * The files of later releases have the lines that they add. From 1.3.0 on, they also have the kinds of gaps, which
+ * scripts give to {@code --accept}.
  */
 @Tag("long")
 @Guarantee("stable-interfaces")
@@ -41,6 +43,8 @@ class ReleasedCommandsTest {
 
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--[a-z][a-z-]*|-\\w\\b)");
     private static final Pattern VARIABLE = Pattern.compile("(?m)(?<=^  )OTTLA_\\w+");
+
+    private static final Pattern KINDS_OF_GAPS = Pattern.compile("(?<=the kinds are )[a-z-]+(,\\s+[a-z-]+)*");
 
     /** Writes the list of the installation that {@code -Dottla.home} names to the file in the argument. */
     public static void main(String[] arguments) throws IOException {
@@ -63,6 +67,10 @@ class ReleasedCommandsTest {
         Set<String> names = new TreeSet<>();
         found(VARIABLE, ottla("--help")).forEach(name -> names.add("variable " + name));
         candidates("status", "--ignore").forEach(kind -> names.add("finding " + kind));
+        String refusal = run("mirror", "promote", "old", "--accept", "nothing").errors();
+        found(KINDS_OF_GAPS, refusal)
+                .flatMap(Pattern.compile(",\\s+")::splitAsStream)
+                .forEach(kind -> names.add("gap " + kind));
         for (String command : candidates()) {
             names.add("ottla " + command);
             boolean hasOwnOptions = !TOOL.matcher(command).matches() && !command.equals("help");
@@ -99,12 +107,16 @@ class ReleasedCommandsTest {
     }
 
     private static String ottla(String... words) {
+        return run(words).text();
+    }
+
+    private static ToolResult run(String... words) {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
                 "sh",
                 Installation.ottlaHome().resolve("bin/ottla").toString()));
         command.addAll(List.of(words));
-        return ToolProcess.run(command, null, Duration.ofMinutes(2)).text();
+        return ToolProcess.run(command, null, Duration.ofMinutes(2));
     }
 }

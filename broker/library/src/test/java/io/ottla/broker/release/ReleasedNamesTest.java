@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,7 +36,12 @@ import org.junit.jupiter.api.Timeout;
  */
 @Guarantee("stable-interfaces")
 class ReleasedNamesTest {
-    private static final List<String> SERVERS = List.of("console", "registry", "health", "control");
+    private static final List<String> SERVERS =
+            List.of("console", "console-with-logins", "registry", "health", "control");
+
+    /** Without a login, a console with logins responds to each route with 401, also to a missing route. */
+    private static final String LOGIN = "Basic " + Base64.getEncoder().encodeToString("alice:secret".getBytes(UTF_8));
+
     private static final HttpClient HTTP =
             HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
 
@@ -110,21 +116,36 @@ class ReleasedNamesTest {
                 .set("ottla.metrics.listener", "127.0.0.1:0")
                 .set("ottla.test.listener", "127.0.0.1:0")
                 .build();
-        try (Ottla broker = Ottla.start(settings)) {
-            Predicate<String> isMissing = route -> isMissing(broker, route.split(" ", -1));
+        try (Ottla broker = Ottla.start(settings);
+                Ottla withLogins = Ottla.start(settingsWithLogins())) {
+            Predicate<String> isMissing = route -> isMissing(broker, withLogins, route.split(" ", -1));
 
             assertThat(madeUp).allMatch(isMissing);
             assertThat(released("routes")).filteredOn(isMissing).isEmpty();
         }
     }
 
+    private static Settings settingsWithLogins() {
+        return Settings.builder()
+                .temporaryData()
+                .set("listeners", "SASL_PLAINTEXT://127.0.0.1:0")
+                .set("security.inter.broker.protocol", "SASL_PLAINTEXT")
+                .set("sasl.enabled.mechanisms", "PLAIN")
+                .set(
+                        "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=secret;")
+                .set("ottla.console.listener", "127.0.0.1:0")
+                .build();
+    }
+
     /** @param route its server, its method and its path */
-    private static boolean isMissing(Ottla broker, String[] route) {
+    private static boolean isMissing(Ottla broker, Ottla withLogins, String[] route) {
         String method = route[1];
         String path = route[2].replaceAll("\\{\\w+}", "1");
         return switch (route[0]) {
-            case "console" -> {
-                String answer = ask("http://" + broker.consoleEndpoint().orElseThrow(), method, path);
+            case "console", "console-with-logins" -> {
+                Ottla asked = route[0].equals("console") ? broker : withLogins;
+                String answer = ask("http://" + asked.consoleEndpoint().orElseThrow(), method, path);
                 yield answer.startsWith("405 ") || answer.contains("there is no such page");
             }
             case "registry" ->
@@ -146,6 +167,7 @@ class ReleasedNamesTest {
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Content-Type", "application/json")
                 .header("X-Ottla-Console", "1")
+                .header("Authorization", LOGIN)
                 .method(method, HttpRequest.BodyPublishers.ofString(method.startsWith("P") ? "{}" : ""))
                 .build();
         HttpResponse<Stream<String>> answer =
