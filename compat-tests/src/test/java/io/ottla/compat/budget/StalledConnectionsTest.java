@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.budget.HttpNode.Port;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import java.io.IOException;
 import java.net.Socket;
@@ -76,6 +77,8 @@ class StalledConnectionsTest {
             List<Supplier<String>> requests = List.of(
                     () -> node.ask(Port.METRICS, CAREFUL, HttpCall.get("/readyz")),
                     () -> node.ask(flood.port(), CAREFUL, HttpCall.get(pageOf(flood.port()))));
+            // Kafka's port responds a moment before the node is ready.
+            Await.until(() -> requests.getFirst().get().startsWith("200"));
             assertThat(new Witness(requests).end().failures()).isEmpty();
             assertThat(node.ask(flood.port(), CARELESS, HttpCall.get(pageOf(flood.port()))))
                     .startsWith("200");

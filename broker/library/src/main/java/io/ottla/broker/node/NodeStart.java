@@ -183,9 +183,6 @@ public final class NodeStart {
         }
         metadataDisk.beginFilling();
         Optional<String> registryUrl = serveRegistry(registry, controller);
-        if (readiness.isPresent()) {
-            tellOfReadiness(readiness.get(), controller);
-        }
         if (scraped.isPresent()) {
             serve(scraped.get(), dirs.metadataDir());
         }
@@ -194,6 +191,9 @@ public final class NodeStart {
         if (console.isPresent() && broker.isPresent()) {
             serve(console.get(), broker.get(), controller, registry);
             consoleEndpoint = Optional.of(addressOf(console.get(), tls));
+        }
+        if (readiness.isPresent()) {
+            tellOfReadiness(readiness.get(), controller);
         }
         return new RunningBroker(
                 network.map(NetworkWiring::endpoints).orElse(List.of()),
@@ -244,7 +244,7 @@ public final class NodeStart {
         }
     }
 
-    /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. */
+    /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. All ports serve by now. */
     private void tellOfReadiness(Readiness asked, Controller controller) {
         FirstCatchUp catchUp = new FirstCatchUp(
                 node.id(),

@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** A client that has waited for the node's start can use the registry at once. */
+/** A client that has waited for the node's start can use the registry at once, and the console too. */
 @Timeout(120)
 class RegistryStartTest {
-    private final List<Integer> ports = FreePorts.pick(2);
+    private final List<Integer> ports = FreePorts.pick(3);
     private final RegistryClient registry = clientAt(ports.getFirst());
+    private final RegistryClient console = clientAt(ports.get(1));
     private final RegistryClient health = clientAt(ports.getLast());
 
     private static RegistryClient clientAt(int port) {
@@ -37,6 +38,25 @@ class RegistryStartTest {
             assertThat(readiness.getNow("not asked")).startsWith("503 ");
             assertThat(health.get("/readyz")).startsWith("200 ");
             assertThat(RegistryClient.of(broker).get("/subjects")).isEqualTo("200 []");
+        }
+    }
+
+    @Test
+    void theNodeIsNotReadyBeforeTheConsoleServes() {
+        CompletableFuture<String> response = new CompletableFuture<>();
+        Runnable ask = () -> {
+            // The first request loads the client's classes, which would hide the moment.
+            String unused = console.get("/api/me");
+            Thread.startVirtualThread(() -> {
+                while (!health.get("/readyz").startsWith("200 ")) {
+                    Thread.onSpinWait();
+                }
+                response.complete(console.get("/api/me"));
+            });
+        };
+
+        try (Ottla unused = startWith("Controller 1 leads epoch", ask)) {
+            assertThat(response).succeedsWithin(1, TimeUnit.MINUTES).asString().startsWith("200 ");
         }
     }
 
@@ -72,6 +92,7 @@ class RegistryStartTest {
                     .listen("127.0.0.1", 0)
                     .temporaryData()
                     .set("ottla.schemas.listener", "127.0.0.1:" + ports.getFirst())
+                    .set("ottla.console.listener", "127.0.0.1:" + ports.get(1))
                     .set("ottla.metrics.listener", "127.0.0.1:" + ports.getLast())
                     .build());
         } finally {
