@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>An operator has given them up by {@code ottla give-up}. The repair then writes the segment without them.
+ *       Readers wait for that, since the repair may correct a transaction marker. A follower that has skipped the marker
+ *       would give the transaction another outcome.
  *   <li>The topic has {@code unclean.leader.election.enable}. The leader's log then stays as it is, so a replica that
  *       returns with the records still repairs it.
  * </ul>
@@ -61,25 +63,41 @@ final class Holes {
         this.warnAtMs = turn.steadyMs() + WARNING_MS;
     }
 
-    /** The hole with this offset, if an operator has given it up. */
+    /** The hole with this offset, if an operator has given it up. Only a leader drops records, and its followers repair from it. */
     Optional<OffsetRange> givenUpAt(long offset) {
-        return givenUp.stream().filter(hole -> hole.contains(offset)).findFirst();
+        return givenUp.stream()
+                .filter(hole -> partition.leadership().leads() && hole.contains(offset))
+                .findFirst();
     }
 
-    /** True if a reader at {@code offset} may go on after the damage, since the rest of it consists of holes. */
-    boolean maySkip(OffsetRange damage, long offset) {
+    /** True if the repair of this damage needs no other replica. */
+    boolean isGivenUp(OffsetRange damage) {
+        return partition.leadership().leads() && cover(givenUp.stream(), damage.fromOffset(), damage.toOffset());
+    }
+
+    /**
+     * True if a reader at {@code offset} may go on after the damage, since the rest of it consists of holes.
+     *
+     * @param repairAwaitsFollowers true if the repair may need records that count as committed only once a follower has passed
+     *     the damage. Only then are the given-up holes skipped
+     */
+    boolean maySkip(OffsetRange damage, long offset, boolean repairAwaitsFollowers) {
         if (!partition.leadership().leads() || epoch != partition.leadership().epoch()) {
             return false;
         }
-        List<OffsetRange> holes = Stream.concat(
-                        givenUp.stream(), partition.settings().acceptsLoss() ? surveyed.stream() : Stream.empty())
-                .sorted(Comparator.comparingLong(OffsetRange::fromOffset))
-                .toList();
-        long nextOffset = offset;
-        for (OffsetRange hole : holes) {
+        Stream<OffsetRange> holes = Stream.concat(
+                repairAwaitsFollowers ? givenUp.stream() : Stream.empty(),
+                partition.settings().acceptsLoss() ? surveyed.stream() : Stream.empty());
+        return cover(holes, offset, damage.toOffset());
+    }
+
+    private static boolean cover(Stream<OffsetRange> holes, long fromOffset, long toOffset) {
+        long nextOffset = fromOffset;
+        for (OffsetRange hole :
+                holes.sorted(Comparator.comparingLong(OffsetRange::fromOffset)).toList()) {
             nextOffset = hole.contains(nextOffset) ? hole.toOffset() : nextOffset;
         }
-        return nextOffset >= damage.toOffset();
+        return nextOffset >= toOffset;
     }
 
     /** Surveys the damage if the setting asks for that, and warns of readers that wait. */
@@ -103,7 +121,7 @@ final class Holes {
             survey(peers, damage);
         }
         Optional<OffsetRange> awaited = unreadable()
-                .filter(range -> !maySkip(range, range.fromOffset()))
+                .filter(range -> !maySkip(range, range.fromOffset(), true))
                 .findFirst();
         if (awaited.isEmpty()) {
             warnAtMs = nowMs + WARNING_MS;

@@ -56,7 +56,7 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
                 .onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
         table.coldReads().skipBy((partition, damage, offset) -> {
             TroubledReplica one = troubled.get(partition.name());
-            return one != null && one.holes().maySkip(damage, offset);
+            return one != null && one.maySkip(damage, offset);
         });
         follower.reportTo(this);
         table.watch(this, turn);

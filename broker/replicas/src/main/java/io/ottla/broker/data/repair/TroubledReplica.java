@@ -72,8 +72,22 @@ final class TroubledReplica {
         return machine;
     }
 
-    Holes holes() {
-        return holes;
+    /** True if a reader at {@code offset} may go on after the damage. */
+    boolean maySkip(OffsetRange damage, long offset) {
+        // A follower delivers only records below its high watermark, which stands still while it waits at a hole.
+        boolean lacksEarlier =
+                machine.repair() instanceof RepairState.WaitingForSource waiting && waiting.lackedOffset() < offset;
+        return holes.maySkip(damage, offset, lacksEarlier || awaitsCommit());
+    }
+
+    /** True if the next repair needs records of another replica that are not committed yet. */
+    private boolean awaitsCommit() {
+        PartitionLog log = partition.log();
+        return log.repairs()
+                .due()
+                .flatMap(any -> log.repairs().firstWanted())
+                .filter(range -> range.toOffset() > log.highWatermark() && !holes.isGivenUp(range))
+                .isPresent();
     }
 
     Optional<ReplicaStatus> status() {
@@ -146,10 +160,7 @@ final class TroubledReplica {
                         : Optional.empty();
         // A stale follower does not fetch, so its high watermark stands still. Its leader delivers only committed
         // records.
-        boolean isCommitted = machine.isStaleIn(partition.leadership().epoch())
-                || due.flatMap(any -> log.repairs().firstWanted())
-                        .filter(range -> range.toOffset() > log.highWatermark())
-                        .isEmpty();
+        boolean isCommitted = machine.isStaleIn(partition.leadership().epoch()) || due.isEmpty() || !awaitsCommit();
         boolean isSlow = table.writes().paces().isTooSlow(partition);
         // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
         int leastInSync = isSlow && !table.writes().paces().isOutpaced(partition) ? 2 : 1;

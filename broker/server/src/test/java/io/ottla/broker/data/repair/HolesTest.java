@@ -36,22 +36,22 @@ class HolesTest {
     void aReaderSkipsOnlyIfTheRestOfTheDamageIsGivenUp() {
         holes.giveUp(new OffsetRange(2, 3));
         holes.giveUp(new OffsetRange(0, 1));
-        assertThat(holes.maySkip(DAMAGE, 0)).isFalse();
-        assertThat(holes.maySkip(DAMAGE, 1)).isFalse();
-        assertThat(holes.maySkip(DAMAGE, 2)).isTrue();
+        assertThat(holes.maySkip(DAMAGE, 0, true)).isFalse();
+        assertThat(holes.maySkip(DAMAGE, 1, true)).isFalse();
+        assertThat(holes.maySkip(DAMAGE, 2, true)).isTrue();
 
         holes.giveUp(new OffsetRange(1, 2));
-        assertThat(holes.maySkip(DAMAGE, 0)).isTrue();
+        assertThat(holes.maySkip(DAMAGE, 0, true)).isTrue();
     }
 
     @Test
     void theHolesOfAnEarlierEpochDoNotCountBeforeTheNextStep() {
         holes.giveUp(DAMAGE);
-        assertThat(holes.maySkip(DAMAGE, 0)).isTrue();
+        assertThat(holes.maySkip(DAMAGE, 0, true)).isTrue();
 
         topic.elect(2);
         topic.leadAgain();
 
-        assertThat(holes.maySkip(DAMAGE, 0)).isFalse();
+        assertThat(holes.maySkip(DAMAGE, 0, true)).isFalse();
     }
 }

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator gives up records that no running replica has. */
 @Tag("full")
 @Guarantee("given-up-range")
 class GivenUpRangeTest {
     private static final long PRODUCER_ID = 1L << 41;
+    private static final OffsetRange TRANSACTIONS = new OffsetRange(0, 4);
 
     @Test
     void anotherPartitionLosesNothingIfItsLeaderFailsAfterwards() {
@@ -91,25 +93,13 @@ class GivenUpRangeTest {
     @CsvSource({"true, 69", "false, 69", "true, 7", "false, 11", "true, 18", "false, 22", "true, 50"})
     void aTransactionKeepsItsOutcomeIfItsMarkerIsGivenUp(boolean commits, int damagedByte) {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
-            for (int epoch : List.of(0, 1)) {
-                partition.append(partition
-                        .batch("key")
-                        .producer(PRODUCER_ID, (short) epoch, 0)
-                        .transactional());
-                partition.append(partition.marker(PRODUCER_ID, epoch + 1, commits == (epoch == 0)));
-            }
-            partition.fill(4);
+            appendTwoTransactions(partition, commits);
             partition.cluster.host(3).kill();
-            partition.cluster.log().expectFindings();
-            for (int node : List.of(1, 2)) {
-                Path segment = partition.segments(node).getFirst();
-                long position = partition.files(node).batches(segment).get(1).position();
-                partition.files(node).flipBit(segment, Byte.SIZE * (position + damagedByte) + 2);
-            }
+            List.of(1, 2).forEach(node -> damageFirstMarker(partition, node, damagedByte));
             List.of(1, 2).forEach(partition::awaitDamage);
 
             partition.await("both logs are sound", () -> {
-                partition.giveUp(new OffsetRange(0, 4));
+                partition.giveUp(TRANSACTIONS);
                 return Stream.of(1, 2)
                         .allMatch(node -> partition.log(node).repairs().due().isEmpty());
             });
@@ -120,6 +110,133 @@ class GivenUpRangeTest {
                         .containsExactly(commits ? 2L : 0L);
             }
         }
+    }
+
+    /** Node 2 is damaged like the leader, and node 3 has yet to copy the marker. The repair waits for room. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 0", "true, 10000", "false, 10000"})
+    void followersGetTheMarkerThatTheLeaderCorrects(boolean commits, int withoutRoomMs) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.cluster.host(3).kill();
+            partition.await("node 3 is out", () -> !partition.state().isr().contains(3));
+            appendTwoTransactions(partition, commits);
+            List.of(1, 2).forEach(node -> damageFirstMarker(partition, node, 69));
+            List.of(1, 2).forEach(partition::awaitDamage);
+            partition.start(3);
+            partition.cluster.run(5_000);
+            SimulatedHost leader = partition.cluster.host(partition.state().leader());
+
+            partition.blockRepairs(leader.id);
+            partition.giveUp(TRANSACTIONS);
+            partition.cluster.run(withoutRoomMs);
+            leader.disk().heal();
+            giveUpUntilSound(partition, TRANSACTIONS);
+
+            partition.awaitSound();
+            assertAborted(partition, ScriptedPartition.ALL, commits ? 2 : 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void followersGetACorrectedMarkerThatWasNotCommitted(boolean commits) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.create(List.of(1, 3));
+            // An unsure log proves nothing, so the damaged leader cannot hand over.
+            partition.cluster.host(3).losePower();
+            partition.await("node 3 is out", () -> !partition.state().isr().contains(3));
+            appendTwoTransactions(partition, commits);
+            damageFirstMarker(partition, 1, 69);
+            partition.awaitDamage(1);
+            partition.start(3);
+            partition.cluster.run(5_000);
+            assertThat(partition.log(1).highWatermark()).isLessThan(2);
+
+            giveUpUntilSound(partition, TRANSACTIONS);
+            partition.await("all is committed", () -> partition.log(3).highWatermark() >= 8);
+
+            assertAborted(partition, List.of(1, 3), commits ? 2 : 0);
+        }
+    }
+
+    /** Node 3 has the offsets 3 and 4, but learns only after the hole that they are committed. */
+    @Test
+    void theLeaderRepairsFromAFollowerThatWaitsAtTheHole() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.create(List.of(1, 3));
+            partition.configure("min.insync.replicas", "1");
+            partition.fill(5);
+            partition.cluster.host(3).kill();
+            partition.fill(8);
+            partition.await("all is committed", () -> partition.log(1).highWatermark() == 13);
+            partition.lose(1, 1);
+            partition.awaitDamage(1);
+            partition.start(3);
+            partition.cluster.run(3_000);
+            assertThat(partition.log(3).highWatermark()).isLessThan(5);
+
+            giveUpUntilSound(partition, new OffsetRange(5, 6));
+
+            assertThat(partition.offsets(1)).contains(3L, 4L, 6L).doesNotContain(5L);
+        }
+    }
+
+    /** Only the second leader can correct its copy of the marker. */
+    @Test
+    void aLeaderThatHasHandedOverGivesNothingUp() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            appendTwoTransactions(partition, true);
+            partition.cluster.host(3).kill();
+            List.of(1, 2).forEach(node -> damageFirstMarker(partition, node, 69));
+            List.of(1, 2).forEach(partition::awaitDamage);
+            partition.cluster.run(20_000);
+            int first = partition.state().leader();
+            damageFirstMarker(partition, first, 50);
+
+            partition.blockRepairs(first);
+            partition.giveUp(TRANSACTIONS);
+            partition.await("the other leads", () -> partition.state().leader() == 3 - first);
+            partition.cluster.host(first).disk().heal();
+            partition.cluster.run(2_000);
+            giveUpUntilSound(partition, TRANSACTIONS);
+            partition.start(3);
+
+            partition.awaitSound();
+            assertAborted(partition, ScriptedPartition.ALL, 2);
+        }
+    }
+
+    private static void giveUpUntilSound(ScriptedPartition partition, OffsetRange range) {
+        partition.await(
+                "the leader is sound",
+                () -> partition.giveUp(range).unreadable().isEmpty());
+    }
+
+    private static void assertAborted(ScriptedPartition partition, List<Integer> nodes, long firstOffset) {
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(partition.log(node).abortedTransactions(0, 4))
+                        .as("the aborted transactions of node %d, with %s", node, partition.offsets(node))
+                        .extracting(AbortedTransaction::firstOffset)
+                        .containsExactly(firstOffset));
+    }
+
+    /** The markers are at the offsets 1 and 3, and have opposite outcomes. */
+    private static void appendTwoTransactions(ScriptedPartition partition, boolean firstCommits) {
+        for (int epoch : List.of(0, 1)) {
+            partition.append(partition
+                    .batch("key")
+                    .producer(PRODUCER_ID, (short) epoch, 0)
+                    .transactional());
+            partition.append(partition.marker(PRODUCER_ID, epoch + 1, firstCommits == (epoch == 0)));
+        }
+        partition.fill(4);
+    }
+
+    private static void damageFirstMarker(ScriptedPartition partition, int node, int damagedByte) {
+        partition.cluster.log().expectFindings();
+        Path segment = partition.segments(node).getFirst();
+        long position = partition.files(node).batches(segment).getFirst().sizeInBytes();
+        partition.files(node).flipBit(segment, Byte.SIZE * (position + damagedByte) + 2);
     }
 
     private static CommittedRecords moved(SimulatedCluster cluster, int partition, List<Integer> replicas) {
