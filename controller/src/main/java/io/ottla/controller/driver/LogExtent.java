@@ -28,15 +28,19 @@ record LogExtent(
     /** Reads the log's segments among the files {@code names} in {@code folder}. Changes nothing. */
     static LogExtent read(Disk disk, Path folder, List<String> names) throws IOException {
         Reader reader = new Reader(disk);
-        List<SegmentFileName> segments = names.stream()
+        for (SegmentFileName segment : segmentsIn(names)) {
+            reader.read(folder.resolve(segment.toString()), segment.baseOffset());
+        }
+        return reader.extent(folder);
+    }
+
+    /** The log's segments among the files {@code names}, the oldest first. */
+    static List<SegmentFileName> segmentsIn(List<String> names) {
+        return names.stream()
                 .flatMap(name -> SegmentFileName.parse(name).stream())
                 .filter(name -> name.kind() == SegmentFileName.Kind.LOG && name.stage() == SegmentFileName.Stage.LIVE)
                 .sorted((one, other) -> Long.compare(one.baseOffset(), other.baseOffset()))
                 .toList();
-        for (SegmentFileName segment : segments) {
-            reader.read(folder.resolve(segment.toString()), segment.baseOffset());
-        }
-        return reader.extent(folder);
     }
 
     /**

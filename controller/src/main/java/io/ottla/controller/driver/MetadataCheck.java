@@ -1,5 +1,6 @@
 package io.ottla.controller.driver;
 
+import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.raft.Forgotten;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.SegmentFileName;
@@ -97,7 +98,11 @@ public final class MetadataCheck {
 
     private void run() throws IOException {
         List<String> names = disk.exists(folder.log()) ? disk.list(folder.log()) : List.of();
-        LogExtent extent = LogExtent.read(disk, folder.log(), names);
+        LogExtent whole = LogExtent.read(disk, folder.log(), names);
+        List<String> obsolete = others == Others.NONE ? obsoleteFiles(whole, names) : List.of();
+        List<String> needed =
+                names.stream().filter(name -> !obsolete.contains(name)).toList();
+        LogExtent extent = obsolete.isEmpty() ? whole : LogExtent.read(disk, folder.log(), needed);
         Optional<String> loss = loss(extent, names);
         if (loss.isPresent()) {
             checkIsNowhereElse();
@@ -110,10 +115,45 @@ public final class MetadataCheck {
             checkAccepted(loss.get(), extent.endOffset());
             setAsideFrom(extent.endOffset() + 1, names);
         }
+        if (!obsolete.isEmpty()) {
+            LOG.warn(
+                    "The metadata log in {} has a gap or damage at offset {}. No metadata is lost, since a later snapshot"
+                            + " has those records. The segments before that snapshot get names that end in {}, and you"
+                            + " can delete them",
+                    folder.log(),
+                    whole.endOffset(),
+                    SnapshotStore.DAMAGED_SUFFIX);
+            setAside(obsolete, 0);
+        }
         if (names.contains(folder.catchingUp().getFileName().toString())) {
             // The settings named other controllers at an earlier start.
             noteForgotten(extent.endOffset(), loss.isPresent(), true);
         }
+    }
+
+    /**
+     * The files of the segments that the latest snapshot has replaced, if the log breaks off within them. For example, a
+     * copy of an older folder brings back deleted segments, with a gap after them.
+     */
+    private static List<String> obsoleteFiles(LogExtent extent, List<String> names) {
+        long snapshotOffset = names.stream()
+                .flatMap(name -> MetadataFolder.snapshotOf(name).stream())
+                .mapToLong(OffsetAndEpoch::offset)
+                .max()
+                .orElse(0);
+        long neededOffset = LogExtent.segmentsIn(names).stream()
+                .mapToLong(SegmentFileName::baseOffset)
+                .filter(baseOffset -> baseOffset <= snapshotOffset)
+                .max()
+                .orElse(0);
+        if (neededOffset <= extent.endOffset()) {
+            return List.of();
+        }
+        return names.stream()
+                .filter(name -> SegmentFileName.parse(name)
+                        .filter(file -> file.baseOffset() < neededOffset)
+                        .isPresent())
+                .toList();
     }
 
     private void checkAccepted(String loss, long endOffset) throws IOException {
@@ -233,6 +273,10 @@ public final class MetadataCheck {
     /** Removes the segments that begin at {@code baseOffset} or later. Their records stay, under another name. */
     private void setAsideFrom(long baseOffset, List<String> names) throws IOException {
         disk.delete(folder.committedOffset());
+        setAside(names, baseOffset);
+    }
+
+    private void setAside(List<String> names, long baseOffset) throws IOException {
         for (String name : names) {
             Optional<SegmentFileName> file = SegmentFileName.parse(name);
             if (file.isEmpty() || file.get().baseOffset() < baseOffset) {

@@ -13,8 +13,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a controller starts when its metadata log or a snapshot is damaged. */
 final class DamagedLogTest {
@@ -205,5 +209,68 @@ final class DamagedLogTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(last + " is damaged")
                 .hasMessageContaining("Put the file back from a copy");
+    }
+
+    /** A copy of an older folder over the newer one brings back segments that a snapshot has replaced. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oldSegmentsBeforeAGapThatASnapshotCoversAreSetAside(boolean bringsAllFiles) throws IOException {
+        Harness harness = withShortRetention();
+        createTopics(harness, 0, 20);
+        Map<Path, ByteBuffer> older = new TreeMap<>();
+        for (String name : harness.files(bringsAllFiles ? "" : ".log")) {
+            Path file = LOG.resolveSibling(name);
+            older.put(file, AtomicFile.read(harness.disk, file).orElseThrow());
+        }
+        harness.killAndOpen();
+        createTopics(harness, 20, 200);
+        harness.snapshots = Harness.NO_SNAPSHOTS;
+        createTopics(harness.killAndOpen(), 200, 220);
+        harness.disk = harness.disk.afterKill();
+        for (Map.Entry<Path, ByteBuffer> file : older.entrySet()) {
+            AtomicFile.replace(harness.disk, file.getKey(), file.getValue());
+        }
+
+        assertThat(harness.open().image().topics().byName()).hasSize(220);
+
+        assertThat(harness.files(".damaged")).contains(LOG.getFileName() + ".damaged");
+        harness.snapshots = new ControllerSettings.Snapshots(4_000, 0);
+        createTopics(harness.losePowerAndOpen(), 220, 260);
+        assertThat(harness.killAndOpen().image().topics().byName()).hasSize(260);
+    }
+
+    @Test
+    void aGapAfterTheLatestSnapshotPreventsTheStartAndChangesNothing() throws IOException {
+        Harness harness = withShortRetention();
+        createTopics(harness, 0, 40);
+        harness.snapshots = Harness.NO_SNAPSHOTS;
+        createTopics(harness.killAndOpen(), 40, 80);
+        harness.disk = harness.disk.afterKill();
+        List<String> segments = harness.files(".log");
+        harness.disk.delete(LOG.resolveSibling(segments.get(1)));
+        harness.disk.delete(LOG.resolveSibling(segments.get(segments.size() - 3)));
+        List<String> files = harness.files("");
+
+        assertThatThrownBy(harness::open)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(segments.get(segments.size() - 2) + " continues at offset");
+
+        assertThat(harness.files("")).isEqualTo(files);
+    }
+
+    private static Harness withShortRetention() throws IOException {
+        Harness harness = new Harness(1);
+        harness.snapshots = new ControllerSettings.Snapshots(4_000, 0);
+        harness.log = new ControllerSettings.Log(2_048, Long.MAX_VALUE, 60_000, -1);
+        harness.open().startBroker();
+        return harness;
+    }
+
+    private static void createTopics(Harness harness, int from, int to) throws IOException {
+        for (int index = from; index < to; index++) {
+            harness.nowMs++;
+            harness.call(Harness.topic("topic-" + index, 5));
+        }
+        harness.turn();
     }
 }
