@@ -70,7 +70,8 @@ record Greeting(int correlation, int version) {
         }
         if (error == ErrorCode.NONE) {
             // A proxy may pass on a broker's newer version, and yet close the connection at that version.
-            versions.computeIfPresent(ApiKey.API_VERSIONS, (api, offered) -> offered.intersect(VersionRange.of(OLDEST, version)));
+            versions.computeIfPresent(
+                    ApiKey.API_VERSIONS, (api, offered) -> offered.intersect(VersionRange.of(OLDEST, version)));
         }
         return new Versions(error, versions);
     }

@@ -24,8 +24,7 @@ public record Selection(BoundedPattern topics, BoundedPattern excluded, BoundedP
     }
 
     boolean hasGroup(String id) {
-        return !id.equals(BackupMark.GROUP)
-                && (hasAllGroups() || groups.test(id));
+        return !id.equals(BackupMark.GROUP) && (hasAllGroups() || groups.test(id));
     }
 
     /** The id of a group may have a line break, which the dot does not match. */

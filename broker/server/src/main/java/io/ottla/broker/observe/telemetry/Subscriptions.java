@@ -38,7 +38,8 @@ final class Subscriptions {
 
         boolean matches(Map<String, String> selectors) {
             try {
-                return match.entrySet().stream().allMatch(entry -> entry.getValue().test(selectors.get(entry.getKey())));
+                return match.entrySet().stream()
+                        .allMatch(entry -> entry.getValue().test(selectors.get(entry.getKey())));
             } catch (BoundedPattern.Unusable tooHard) {
                 return false;
             }

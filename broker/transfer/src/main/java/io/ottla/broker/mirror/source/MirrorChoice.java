@@ -69,8 +69,7 @@ public record MirrorChoice(
      * @throws BoundedPattern.Unusable when the pattern is invalid. The result throws it for a name that is too hard
      */
     public Predicate<String> wantedTopics() {
-        Predicate<String> matches =
-                topics.isPresent() ? BoundedPattern.of(topics.get()) : name -> false;
+        Predicate<String> matches = topics.isPresent() ? BoundedPattern.of(topics.get()) : name -> false;
         return name -> !name.startsWith("__") && matches.test(name);
     }
 }

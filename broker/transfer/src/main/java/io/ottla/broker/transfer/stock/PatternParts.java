@@ -35,9 +35,8 @@ public final class PatternParts {
 
     /** Returns the alternatives, at any depth, by which no name matches. Those that exclude names do not count. */
     static List<String> unmatched(String pattern, Collection<String> names) {
-        List<String> matching = names.stream()
-                .filter(BoundedPattern.of(pattern))
-                .toList();
+        List<String> matching =
+                names.stream().filter(BoundedPattern.of(pattern)).toList();
         if (matching.isEmpty()) {
             return pattern.equals(".*") ? List.of() : List.of(pattern);
         }
