@@ -53,7 +53,11 @@ class MarkRecoveryTest {
     @ParameterizedTest
     @CsvSource({"true, 4, 0", "false, 0, 9"})
     void onlyAKeptRebuildGoesOnWhereItWas(boolean areKept, long nextOffset, long unfitEndOffset) throws IOException {
-        bed.disk.open(bed.folder.resolve("rebuild-4-9-0-0"), Disk.Mode.CREATE).close();
+        bed.disk
+                .open(
+                        bed.folder.resolve("rebuild-4-9-0-0-let_ottla_finish_before_starting_kafka.snapshot"),
+                        Disk.Mode.CREATE)
+                .close();
         Rebuild expected = new Rebuild(nextOffset, 9, 0, unfitEndOffset);
 
         assertThat(marksAfterKill(areKept, OptionalLong.empty()).rebuild()).contains(expected);

@@ -20,24 +20,34 @@ public enum Mark {
     CLEANED("cleaned-below", 1, false),
     /** The highest cleaned offset that a repair has taken back. */
     ONCE_CLEANED("once-cleaned-below", 1, true),
-    /** The {@code Rebuild}. */
-    REBUILD("rebuild", 4, false);
+    /**
+     * The {@code Rebuild}. Kafka would take the half rebuilt log for complete, and lose committed records. But Kafka does not
+     * start beside a producer snapshot whose name is no offset, and prints that name.
+     */
+    REBUILD("rebuild", 4, false, "-let_ottla_finish_before_starting_kafka.snapshot");
 
     private final String prefix;
     private final int count;
     private final boolean isHighestSafe;
+    private final String ending;
 
     Mark(String word, int count, boolean isHighestSafe) {
+        this(word, count, isHighestSafe, "");
+    }
+
+    Mark(String word, int count, boolean isHighestSafe, String ending) {
         this.prefix = word + "-";
         this.count = count;
         this.isHighestSafe = isHighestSafe;
+        this.ending = ending;
     }
 
     /** The numbers of each such file, the one that promises least first. A folder that was copied over another has several. */
     List<List<Long>> in(List<String> names) {
         return names.stream()
-                .filter(name -> name.startsWith(prefix))
-                .map(name -> name.substring(prefix.length()))
+                .filter(name -> name.startsWith(prefix)
+                        && name.substring(prefix.length()).endsWith(ending))
+                .map(name -> name.substring(prefix.length(), name.length() - ending.length()))
                 .filter(numbers -> (numbers + "-").matches("((0|[1-9]\\d{0,17})-){" + count + "}"))
                 .map(numbers -> Stream.of(numbers.split("-")).map(Long::valueOf).toList())
                 .sorted(Comparator.comparingLong(numbers -> isHighestSafe ? -numbers.getFirst() : numbers.getFirst()))
@@ -45,6 +55,6 @@ public enum Mark {
     }
 
     String fileName(List<Long> numbers) {
-        return numbers.stream().map(String::valueOf).collect(Collectors.joining("-", prefix, ""));
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining("-", prefix, ending));
     }
 }
