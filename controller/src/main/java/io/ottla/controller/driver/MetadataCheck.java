@@ -100,9 +100,7 @@ public final class MetadataCheck {
         List<String> names = disk.exists(folder.log()) ? disk.list(folder.log()) : List.of();
         LogExtent whole = LogExtent.read(disk, folder.log(), names);
         List<String> obsolete = others == Others.NONE ? obsoleteFiles(whole, names) : List.of();
-        List<String> needed =
-                names.stream().filter(name -> !obsolete.contains(name)).toList();
-        LogExtent extent = obsolete.isEmpty() ? whole : LogExtent.read(disk, folder.log(), needed);
+        LogExtent extent = obsolete.isEmpty() ? whole : extentWithout(obsolete, names);
         Optional<String> loss = loss(extent, names);
         if (loss.isPresent()) {
             checkIsNowhereElse();
@@ -117,8 +115,8 @@ public final class MetadataCheck {
         }
         if (!obsolete.isEmpty()) {
             LOG.warn(
-                    "The metadata log in {} has a gap or damage at offset {}. No metadata is lost, since a later snapshot"
-                            + " has those records. The segments before that snapshot get names that end in {}, and you"
+                    "The metadata log in {} has a gap or damage at offset {}, and a later snapshot replaces those records."
+                            + " The segments up to that place get names that end in {}. Once the node has started, you"
                             + " can delete them",
                     folder.log(),
                     whole.endOffset(),
@@ -132,28 +130,38 @@ public final class MetadataCheck {
     }
 
     /**
-     * The files of the segments that the latest snapshot has replaced, if the log breaks off within them. For example, a
-     * copy of an older folder brings back deleted segments, with a gap after them.
+     * The files of the segments up to the last gap that the latest snapshot covers. For example, a copy of an older folder
+     * brings back deleted segments, with a gap after them. The later segments stay, in case that snapshot is damaged.
      */
-    private static List<String> obsoleteFiles(LogExtent extent, List<String> names) {
+    private List<String> obsoleteFiles(LogExtent whole, List<String> names) throws IOException {
         long snapshotOffset = names.stream()
                 .flatMap(name -> MetadataFolder.snapshotOf(name).stream())
                 .mapToLong(OffsetAndEpoch::offset)
                 .max()
                 .orElse(0);
-        long neededOffset = LogExtent.segmentsIn(names).stream()
-                .mapToLong(SegmentFileName::baseOffset)
-                .filter(baseOffset -> baseOffset <= snapshotOffset)
-                .max()
-                .orElse(0);
-        if (neededOffset <= extent.endOffset()) {
-            return List.of();
+        List<String> obsolete = List.of();
+        long endOffset = whole.endOffset();
+        for (SegmentFileName segment : LogExtent.segmentsIn(names)) {
+            if (segment.baseOffset() > endOffset && segment.baseOffset() <= snapshotOffset) {
+                obsolete = filesBefore(segment.baseOffset(), names);
+                endOffset = extentWithout(obsolete, names).endOffset();
+            }
         }
+        return obsolete;
+    }
+
+    private static List<String> filesBefore(long baseOffset, List<String> names) {
         return names.stream()
                 .filter(name -> SegmentFileName.parse(name)
-                        .filter(file -> file.baseOffset() < neededOffset)
+                        .filter(file -> file.baseOffset() < baseOffset)
                         .isPresent())
                 .toList();
+    }
+
+    private LogExtent extentWithout(List<String> obsolete, List<String> names) throws IOException {
+        List<String> needed =
+                names.stream().filter(name -> !obsolete.contains(name)).toList();
+        return LogExtent.read(disk, folder.log(), needed);
     }
 
     private void checkAccepted(String loss, long endOffset) throws IOException {

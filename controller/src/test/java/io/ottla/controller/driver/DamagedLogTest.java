@@ -240,6 +240,18 @@ final class DamagedLogTest {
     }
 
     @Test
+    void theSegmentsAfterAGapReplaceADamagedSnapshot() throws IOException {
+        Harness harness = withShortRetention();
+        harness.log = new ControllerSettings.Log(2_048, Long.MAX_VALUE, Long.MAX_VALUE, -1);
+        createTopics(harness.killAndOpen(), 0, 200);
+        harness.disk = harness.disk.afterKill();
+        harness.disk.delete(LOG.resolveSibling(harness.files(".log").get(1)));
+        harness.disk.flipBit(LOG.resolveSibling(harness.files(".checkpoint").getLast()), 8 * 400);
+
+        assertThat(harness.open().image().topics().byName()).hasSize(200);
+    }
+
+    @Test
     void aGapAfterTheLatestSnapshotPreventsTheStartAndChangesNothing() throws IOException {
         Harness harness = withShortRetention();
         createTopics(harness, 0, 40);
