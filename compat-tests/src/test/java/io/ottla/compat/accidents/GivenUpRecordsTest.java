@@ -123,6 +123,7 @@ class GivenUpRecordsTest {
         assertThat(tooFew.errors()).contains("has found more damage", "with --offsets 1-151");
         ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-151");
         assertThat(done.exitCode()).as(done.toString()).isZero();
+        assertThat(done.text()).contains("readers wait until you have given up all of them");
     }
 
     private boolean allowsUncleanElections() throws ExecutionException, InterruptedException {

@@ -121,6 +121,9 @@ final class GiveUpProgram extends ClientCommand {
         } else {
             say("No running replica of " + partition + " has the records at the offsets " + named(report.holes())
                     + ".");
+            if (report.holes().size() > 1) {
+                say("If several of these ranges lie in one segment, readers wait until you have given up all of them.");
+            }
             if (!report.absent().isEmpty()) {
                 say("The brokers " + report.absent()
                         + " are down, and may have them. If you can, start those instead.");

@@ -45,8 +45,8 @@ import java.util.function.LongPredicate;
  * </pre>
  *
  * <p>The {@link Presence}. A replica has a reason to leave in three cases: its disk holds up writes, and the others are
- * enough; it leads beside an in-sync follower, and its repair waits or has taken 5 s (60 s if writes need it), or it
- * cannot read its tiered records; it is Truncating.
+ * enough; it leads beside an in-sync follower, and its repair waits or has taken 5 s (60 s if writes need it, and any
+ * time after a give-up), or it cannot read its tiered records; it is Truncating.
  *
  * <pre>
  *   Serving ───a reason has lasted─────────────────────────► Holding
@@ -110,6 +110,11 @@ final class TroubleMachine {
     private Presence presence;
     private boolean isWorkDone;
 
+    /** True from an operator's give-up until this leader's log is repaired, or another replica leads. */
+    private boolean isGivingUp;
+
+    private boolean hasLastAttemptLackedRoom;
+
     /** The last time at which the replica was no leader with a range to repair. */
     private long harmlessMs;
 
@@ -170,6 +175,7 @@ final class TroubleMachine {
     }
 
     void gaveUp(OffsetRange hole) {
+        isGivingUp = true;
         retryIf(hole::contains);
     }
 
@@ -183,6 +189,7 @@ final class TroubleMachine {
     void attemptEnded(RepairOutcome outcome, long nowMs) {
         Invariant.check(repair instanceof Rebuilding, "only a running attempt ends");
         Rebuilding was = (Rebuilding) repair;
+        hasLastAttemptLackedRoom = outcome instanceof RepairOutcome.NoRoom;
         int failures = was.failures() + 1;
         long workPauseMs = was.failures() == 0 ? 0 : Math.min(PAUSE_PER_WORK * (nowMs - was.sinceMs()), PAUSE_MS_MAX);
         long retryAtMs = nowMs + Math.max(RETRIES.pauseMs(failures), workPauseMs);
@@ -212,7 +219,9 @@ final class TroubleMachine {
             actions.add(Action.REBUILD);
         }
         staleEpoch = repair instanceof Healthy ? -1 : staleEpoch;
-        harmlessMs = now.leads() && now.log().due().isPresent() ? harmlessMs : nowMs;
+        boolean leadsWithDamage = now.leads() && now.log().due().isPresent();
+        harmlessMs = leadsWithDamage ? harmlessMs : nowMs;
+        isGivingUp &= leadsWithDamage;
         Optional<Reason> reason = reasonToLeave(now, nowMs);
         pace.see(reason.isEmpty() || !(presence instanceof Serving), now.leads(), nowMs);
         Presence next = now.canStepAside() ? nextPresence(now, reason, nowMs) : presence;
@@ -272,8 +281,14 @@ final class TroubleMachine {
         if (repair instanceof Truncating) {
             return Optional.of(Reason.TRUNCATION);
         }
-        boolean blocksReads = nowMs < lacksRemoteUntilMs || !(repair instanceof Healthy || isSoonRepaired(now, nowMs));
+        boolean keepsLead = repair instanceof Healthy || isSoonRepaired(now, nowMs) || isDroppingRecords();
+        boolean blocksReads = nowMs < lacksRemoteUntilMs || !keepsLead;
         return blocksReads && now.leads() && now.othersInSync() > 0 ? Optional.of(Reason.READS) : Optional.empty();
+    }
+
+    /** No other replica can serve given-up records, and the next leader would begin this repair anew. */
+    private boolean isDroppingRecords() {
+        return isGivingUp && repair instanceof Rebuilding && !hasLastAttemptLackedRoom;
     }
 
     private boolean isSoonRepaired(Situation now, long nowMs) {

@@ -197,6 +197,29 @@ class TroubleMachineTest {
     }
 
     @Test
+    void afterAGiveUpALeaderKeepsTheLeadForAsLongAsItWritesSegments() {
+        isDamaged = true;
+        outcome = null;
+        machine.gaveUp(RANGE);
+        assertStays(Serving.class);
+        machine.attemptEnded(new RepairOutcome.Advanced(), nowMs);
+        assertStays(Serving.class);
+
+        outcome = new RepairOutcome.NoRoom();
+        machine.attemptEnded(outcome, nowMs);
+        report();
+    }
+
+    @Test
+    void aGiveUpDoesNotCountForLaterDamage() {
+        machine.gaveUp(RANGE);
+        step();
+        isDamaged = true;
+        outcome = null;
+        assertThat(report()).isLessThan(10_000);
+    }
+
+    @Test
     void aLeaderWithoutRoomForItsRepairHandsOverAtOnce() {
         isDamaged = true;
         outcome = new RepairOutcome.NoRoom();
