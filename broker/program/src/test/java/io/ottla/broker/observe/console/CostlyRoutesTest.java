@@ -50,6 +50,9 @@ class CostlyRoutesTest {
     private static final int CLIENTS = 200;
     private static final int BUSY = 503;
 
+    /** A step of a search waits 10 s for other users' searches, which take longer on a slow machine. The page then repeats it. */
+    private static final int SEARCH_ATTEMPTS_MAX = 5;
+
     private final HttpClient browser = HttpClient.newHttpClient();
     private final AtomicInteger numbers = new AtomicInteger();
     private CrowdedNode node;
@@ -100,8 +103,12 @@ class CostlyRoutesTest {
         if (body != null) {
             request.POST(HttpRequest.BodyPublishers.ofString(body));
         }
-        var answer = browser.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(() -> target + ": " + answer.body()).isEqualTo(200);
+        int attemptsLeft = target.contains("/search?") ? SEARCH_ATTEMPTS_MAX : 1;
+        HttpResponse<String> answer;
+        do {
+            answer = browser.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } while (answer.statusCode() == BUSY && --attemptsLeft > 0);
+        assertThat(answer.statusCode()).as("%s: %s", target, answer.body()).isEqualTo(200);
         return answer;
     }
 
