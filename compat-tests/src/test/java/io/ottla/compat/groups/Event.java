@@ -18,6 +18,9 @@ sealed interface Event {
     /** The member was killed, and had no chance to give its partitions back. */
     record Crashed(String member) implements Event {}
 
+    /** The member's coordinator was killed. It may have stored a commit that it never confirms. */
+    record CoordinatorKilled(String member) implements Event {}
+
     record Delivered(String member, TopicPartition partition, long offset) implements Event {}
 
     /** The broker confirmed the commit. {@code offset} is the next to be delivered. */
@@ -30,6 +33,7 @@ sealed interface Event {
             case Revoked e -> line("revoked", e.partition(), 0);
             case Lost e -> line("lost", e.partition(), 0);
             case Crashed e -> line("crashed", new TopicPartition("-", 0), 0);
+            case CoordinatorKilled e -> line("coordinator-killed", new TopicPartition("-", 0), 0);
             case Delivered e -> line("delivered", e.partition(), e.offset());
             case Committed e -> line("committed", e.partition(), e.offset());
         };
@@ -50,6 +54,7 @@ sealed interface Event {
             case "revoked" -> new Revoked(member, partition);
             case "lost" -> new Lost(member, partition);
             case "crashed" -> new Crashed(member);
+            case "coordinator-killed" -> new CoordinatorKilled(member);
             case "delivered" -> new Delivered(member, partition, offset);
             case "committed" -> new Committed(member, partition, offset);
             default -> throw new IllegalArgumentException("not an event: " + line);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.groups.Event.Committed;
+import io.ottla.compat.groups.Event.CoordinatorKilled;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -50,6 +51,9 @@ class GroupKillTest {
             for (int i = 0; i < kills; i++) {
                 groups.forEach(each -> each.group().awaitProgress(each.partitions()));
                 target.kill();
+                for (String member : List.of("a", "b")) {
+                    groups.forEach(each -> each.group().history().add(new CoordinatorKilled(member)));
+                }
                 List<Map<TopicPartition, Long>> acknowledged =
                         groups.stream().map(each -> committed(each.group())).toList();
                 target.start();

@@ -2,6 +2,7 @@ package io.ottla.compat.groups;
 
 import io.ottla.compat.groups.Event.Assigned;
 import io.ottla.compat.groups.Event.Committed;
+import io.ottla.compat.groups.Event.CoordinatorKilled;
 import io.ottla.compat.groups.Event.Crashed;
 import io.ottla.compat.groups.Event.Delivered;
 import io.ottla.compat.groups.Event.Lost;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
  *       the former owner gets no more records.
  *   <li>An owner begins at the last committed offset. After a crash, the next owner may begin later, but skips only
  *       records that were delivered before. The crashed member may have committed them without noting the commit.
+ *       The same holds after a kill of the coordinator, until the next confirmed commit.
  *   <li>An owner gets records without gaps. Only the owner commits, and only the offset after its last delivered
  *       record.
  *   <li>At the end, every record has been delivered.
@@ -99,6 +101,8 @@ final class HistoryCheck {
                         ended(index, e.member(), partition);
                     }
                 });
+            case CoordinatorKilled e ->
+                partitions.values().forEach(known -> known.commitMayBeUnknown |= known.holds.containsKey(e.member()));
             case Delivered e -> delivered(index, e);
             case Committed e -> committed(index, e);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.groups.Event.Assigned;
 import io.ottla.compat.groups.Event.Committed;
+import io.ottla.compat.groups.Event.CoordinatorKilled;
 import io.ottla.compat.groups.Event.Crashed;
 import io.ottla.compat.groups.Event.Delivered;
 import io.ottla.compat.groups.Event.Lost;
@@ -193,6 +194,24 @@ class HistoryCheckTest {
             crashAfterDeliveringThree();
             delivered("b", begin);
             assertThat(violations()).as("from " + begin).hasSize(1);
+        }
+    }
+
+    @Test
+    void onlyAKilledCoordinatorMayHaveStoredACommitThatItHasNotConfirmed() {
+        for (boolean isKilled : List.of(true, false)) {
+            history.clear();
+            assigned("a");
+            delivered("a", 0);
+            committed("a", 1);
+            delivered("a", 1, 2);
+            if (isKilled) {
+                history.add(new CoordinatorKilled("a"));
+            }
+            lost("a");
+            assigned("b");
+            delivered("b", 3);
+            assertThat(violations()).hasSize(isKilled ? 0 : 1);
         }
     }
 
