@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -118,8 +119,11 @@ class BadContentTest extends OnBothTargets {
         assertConsumerGetsTheAcknowledged();
     }
 
+    /** The records have old timestamps, and Kafka first applies retention 30 s after its start, whatever the interval. */
     private void createTopic(Map<String, String> configs) {
-        Clients.createTopic(target, partition.topic(), 1, configs);
+        Map<String, String> all = new HashMap<>(configs);
+        all.put("retention.ms", "-1");
+        Clients.createTopic(target, partition.topic(), 1, all);
     }
 
     /** Lets the producer write the first record. The later batches have its id and epoch. */
