@@ -3,6 +3,7 @@ package io.ottla.storage.log.repair;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
@@ -12,6 +13,8 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -120,8 +123,8 @@ final class DamagedSegment {
     }
 
     /**
-     * The transaction marker at the start of a hole, if its CRC confirms it with one byte corrected. Without the marker, the
-     * records before the hole would share the outcome of their producer's next transaction.
+     * The transaction marker at the start of a hole, if its CRC confirms it with one byte corrected. Unlike
+     * {@link LostMarkers}, this needs no other file.
      */
     Optional<RecordBatch> correctedMarker(OffsetRange hole) {
         long offset = claimedOffset().filter(hole::contains).orElse(hole.fromOffset());
@@ -150,6 +153,19 @@ final class DamagedSegment {
             }
         }
         return Optional.empty();
+    }
+
+    /** The listed aborts of transactions that began below {@code offset}, and ended from it on. Empty if the index is unreadable. */
+    Optional<List<AbortedTransaction>> abortedAcross(long offset) throws ShortageException {
+        List<AbortedTransaction> found = new ArrayList<>();
+        try {
+            segment.collectAborted(offset, offset, found);
+            return Optional.of(found);
+        } catch (ShortageException passing) {
+            throw passing;
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** True if the file had no further batch below {@code offset}. */

@@ -75,8 +75,13 @@ final class RepairedProducers {
         return plan.fetchedEndOffset() > 0 && plan.range().fromOffset() <= logStartOffset;
     }
 
-    List<Long> inTransaction() {
-        return replayed.inTransaction().stream().map(ProducerView::producerId).toList();
+    List<ProducerView> inTransaction() {
+        return replayed.inTransaction();
+    }
+
+    /** The producers after the damaged segment, as the log has stored them. */
+    Optional<ProducerSnapshot> storedAfter(RepairPlan plan) throws IOException {
+        return snapshots.at(plan.range().toOffset());
     }
 
     /** Applies a batch that {@code segment} has just got. */
@@ -106,7 +111,7 @@ final class RepairedProducers {
             // The snapshot is older than the compaction, which found no damage.
             return true;
         }
-        Optional<ProducerSnapshot> stored = snapshots.at(snapshotOffset);
+        Optional<ProducerSnapshot> stored = storedAfter(plan);
         if (stored.isEmpty()) {
             return !mayHaveMissedBatches || replayed.isEmpty();
         }

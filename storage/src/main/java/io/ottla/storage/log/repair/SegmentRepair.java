@@ -4,6 +4,7 @@ import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.producer.ProducerView;
 import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
@@ -102,7 +103,7 @@ public final class SegmentRepair {
 
     /** The producers whose transactions are open after the written batches. */
     public List<Long> inTransaction() {
-        return producers.inTransaction();
+        return producers.inTransaction().stream().map(ProducerView::producerId).toList();
     }
 
     public int writtenBytes() {
@@ -181,7 +182,10 @@ public final class SegmentRepair {
         });
     }
 
-    /** Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. A marker stays if it can be corrected. */
+    /**
+     * Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. A marker among them is
+     * corrected, or else {@linkplain LostMarkers made anew}.
+     */
     public Next leaveOut(long toOffset) {
         return step(() -> {
             if (claimedOffset.isEmpty()) {
@@ -191,6 +195,9 @@ public final class SegmentRepair {
                     old.pass(marker.get(), true);
                     write(marker.get().bytes());
                 } else {
+                    for (RecordBatch made : LostMarkers.in(hole, plan, epochs, producers)) {
+                        write(made.bytes());
+                    }
                     nextOffset = hole.toOffset();
                 }
                 differs = true;

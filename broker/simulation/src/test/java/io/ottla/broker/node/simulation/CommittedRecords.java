@@ -43,6 +43,9 @@ final class CommittedRecords {
     /** The nodes on which a fault has made a hole in the log. Only their files are compared, at the end. */
     private final Set<Integer> spoiled = new TreeSet<>();
 
+    /** The offsets that an operator has given up. A repair may put new markers there. */
+    private final Set<Long> givenUp = new TreeSet<>();
+
     private int leaderId = -1;
 
     private List<Integer> replicaIds = List.of();
@@ -86,6 +89,10 @@ final class CommittedRecords {
     /** Notes that a fault makes a hole in the host's log. */
     void spoil(SimulatedHost host) {
         spoiled.add(host.id);
+    }
+
+    void noteGivenUp(Collection<Long> offsets) {
+        givenUp.addAll(offsets);
     }
 
     boolean isSpoiled(SimulatedHost host) {
@@ -174,6 +181,9 @@ final class CommittedRecords {
 
     /** Notes a committed batch. If a batch is already known at its offset, the two must be equal. */
     void take(String source, RecordBatch batch) {
+        if (batch.isControl() && givenUp.contains(batch.baseOffset())) {
+            return;
+        }
         if (batch.baseOffset() > end() && !history.isCleaned()) {
             if (spoiled.isEmpty()) {
                 throw failure(source + " has committed a gap", end());
@@ -243,6 +253,7 @@ final class CommittedRecords {
                 "broker " + node.id + " leads without committed records");
         cluster.log().trace(id + " uses the offsets from " + reach + " to " + end() + " again");
         history.abandonFrom(reach);
+        givenUp.removeIf(offset -> offset >= reach);
         firstEpoch = ledEpoch;
         checkedTo.clear();
         cluster.clients().readAgain(this);

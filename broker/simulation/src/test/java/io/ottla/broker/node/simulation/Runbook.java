@@ -77,6 +77,7 @@ record Runbook(SimulatedCluster cluster) {
         Excuse excuse =
                 offsets.stream().anyMatch(records.history::covers) ? Excuse.OPERATOR_GIVES_UP : Excuse.UNPROVEN_HOLE;
         cluster.excuses().use(excuse, records.id + " at " + offsets);
+        records.noteGivenUp(offsets);
         cluster.clients().replaceWriters(records);
         // The command names this range. The checks fail if a record in it is lost that a replica has.
         List<OffsetRange> wanted = List.of(new OffsetRange(offsets.getFirst(), offsets.getLast() + 1));

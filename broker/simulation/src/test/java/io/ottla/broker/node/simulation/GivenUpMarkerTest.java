@@ -1,0 +1,153 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.producer.ProducerView;
+import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.testkit.Guarantee;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The operator gives up batches that all replicas have lost. The transactions around them keep their outcomes. */
+@Tag("full")
+@Guarantee("given-up-range")
+class GivenUpMarkerTest {
+    private static final long FIRST_PRODUCER_ID = 1L << 41;
+    private static final OffsetRange ALL_OFFSETS = new OffsetRange(0, 100);
+
+    /**
+     * A script has one word for each offset of the first segment. {@code a} is a record of the producer a, {@code a+} and
+     * {@code a-} are its markers that commit and abort, and {@code .} is a plain record. A word with {@code !} is damaged.
+     *
+     * @param aborted the first offsets of the aborted transactions
+     * @param open the first offsets of the open transactions
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a a-! a a+ .                | 3 | 0   | ''
+            a a-!                       | 3 | 0   | ''
+            a a+! a a- .                | 3 | 2   | ''
+            a a+! a a- .                | 1 | 2   | ''
+            a a+! .                     | 3 | ''  | ''
+            a a+! a .                   | 3 | ''  | 2
+            a .! a a- .                 | 3 | 0   | ''
+            a .! a .                    | 3 | ''  | 0
+            a b b+! a+ b b- a a- .      | 3 | 4 6 | ''
+            a b c b-! c+! a+! a c a- .  | 3 | 1 6 | 7
+            a a+! a! a a- a a-! a a+ .  | 3 | 3 5 | ''
+            a .! a a+! a a- .           | 3 | 4   | ''
+            """)
+    void eachTransactionKeepsItsOutcome(String script, int replicaCount, String aborted, String open) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            List<Integer> replicas = ScriptedPartition.ALL.subList(0, replicaCount);
+            List<String> words = List.of(script.split(" "));
+            partition.create(replicas);
+            partition.configure("min.insync.replicas", "1");
+            append(partition, words);
+            List<Integer> lost = IntStream.range(0, words.size())
+                    .filter(offset -> words.get(offset).endsWith("!"))
+                    .boxed()
+                    .toList();
+            replicas.forEach(node -> damage(partition, node, lost));
+            replicas.forEach(partition::awaitDamage);
+
+            giveUp(partition, replicas);
+
+            for (int node : replicas) {
+                assertOutcomes(partition, node, aborted, open);
+                partition.restart(node, () -> {});
+                assertOutcomes(partition, node, aborted, open);
+            }
+        }
+    }
+
+    /** The abort was in the second segment, so the first segment's index cannot tell that the transaction has committed. */
+    @Test
+    void aTransactionThatEndedInALostSegmentIsNotTakenForCommitted() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.create(List.of(1, 2));
+            append(partition, List.of("a", "roll", "a-"));
+            partition.cluster.host(2).kill();
+            partition.restart(1, () -> partition.lose(1, 1));
+            partition.awaitDamage(1);
+
+            giveUp(partition, List.of(1));
+
+            assertThat(partition.offsets(1)).contains(0L, 2L).doesNotContain(1L);
+        }
+    }
+
+    private static void giveUp(ScriptedPartition partition, List<Integer> replicas) {
+        partition.await("all logs are sound", () -> {
+            partition.giveUp(ALL_OFFSETS);
+            return replicas.stream()
+                    .allMatch(node -> partition.log(node).repairs().due().isEmpty());
+        });
+    }
+
+    private static void append(ScriptedPartition partition, List<String> words) {
+        Map<Long, Integer> epochs = new HashMap<>();
+        Map<Long, Integer> sequences = new HashMap<>();
+        for (String word : words) {
+            long producerId = FIRST_PRODUCER_ID + word.charAt(0);
+            BatchBuilder record = new BatchBuilder().append(partition.nowMs(), new byte[] {1}, new byte[] {1});
+            if (word.equals("roll")) {
+                partition.onLeader(log -> log.roll(partition.nowMs()));
+            } else if (word.startsWith(".")) {
+                partition.append(record);
+            } else if (word.contains("+") || word.contains("-")) {
+                sequences.remove(producerId);
+                int epoch = epochs.merge(producerId, 1, Integer::sum);
+                partition.append(partition.marker(producerId, epoch, word.contains("+")));
+            } else {
+                short epoch = epochs.getOrDefault(producerId, 0).shortValue();
+                int sequence = sequences.merge(producerId, 1, Integer::sum) - 1;
+                partition.append(record.producer(producerId, epoch, sequence).transactional());
+            }
+        }
+        partition.onLeader(log -> log.roll(partition.nowMs()));
+        partition.fill(4);
+    }
+
+    /** Changes three bytes of each batch, which is more than a repair can correct. */
+    private static void damage(ScriptedPartition partition, int node, List<Integer> offsets) {
+        partition.cluster.log().expectFindings();
+        Path segment = partition.segments(node).getFirst();
+        List<RecordBatch> batches = partition.files(node).batches(segment);
+        for (int offset : offsets) {
+            for (int inBatch : List.of(22, 50, 65)) {
+                partition.files(node).flipBit(segment, 8L * (batches.get(offset).position() + inBatch) + 5);
+            }
+        }
+    }
+
+    private static void assertOutcomes(ScriptedPartition partition, int node, String aborted, String open) {
+        assertThat(partition.log(node).abortedTransactions(0, ALL_OFFSETS.toOffset()))
+                .as("the aborted transactions of node %d, with %s", node, partition.offsets(node))
+                .extracting(AbortedTransaction::firstOffset)
+                .containsExactlyElementsOf(offsetsIn(aborted));
+        assertThat(partition.log(node).producers().inTransaction())
+                .as("the open transactions of node %d, with %s", node, partition.offsets(node))
+                .map(ProducerView::transactionFirstOffset)
+                .map(first -> first.orElseThrow())
+                .containsExactlyElementsOf(offsetsIn(open));
+    }
+
+    private static List<Long> offsetsIn(String text) {
+        return Stream.of(text.split(" "))
+                .filter(word -> !word.isEmpty())
+                .map(Long::valueOf)
+                .toList();
+    }
+}

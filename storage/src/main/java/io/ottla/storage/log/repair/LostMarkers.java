@@ -1,0 +1,151 @@
+package io.ottla.storage.log.repair;
+
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.state.ProducerAppends;
+import io.ottla.storage.producer.ProducerAppend;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.producer.ProducerView;
+import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.storage.segment.LegacyMessage;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.TransactionMarker;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Makes new markers for the transactions that began before a given-up hole, and ended in it. Without its marker, such a
+ * transaction would share the outcome of its producer's next one. An instance serves one hole.
+ *
+ * <pre>
+ *   offset   0 1 2 3 4 5 6
+ *   old      a a x x x b A     x: the hole     a, b: two transactions of one producer
+ *   new      a a C     b A     C, A: markers that commit and abort
+ * </pre>
+ *
+ * <p>Each transaction keeps the outcome that consumers of this log have seen. The segment's transaction index lists the
+ * aborted ones. Any other has committed, unless the producers' snapshot after the segment has it as open.
+ */
+final class LostMarkers {
+    private final RepairPlan plan;
+    private final LeaderEpochCache epochs;
+    private final OffsetRange hole;
+
+    /** The transactions that are open before the hole and have no known outcome yet, by producer. */
+    private final Map<Long, ProducerView> open = new LinkedHashMap<>();
+
+    private final SortedMap<Long, RecordBatch> markers = new TreeMap<>();
+
+    private LostMarkers(RepairPlan plan, LeaderEpochCache epochs, OffsetRange hole) {
+        this.plan = plan;
+        this.epochs = epochs;
+        this.hole = hole;
+    }
+
+    /**
+     * Returns the markers in the order of their offsets.
+     *
+     * @param producers their state before the hole
+     */
+    static Collection<RecordBatch> in(
+            OffsetRange hole, RepairPlan plan, LeaderEpochCache epochs, RepairedProducers producers)
+            throws IOException {
+        LostMarkers lost = new LostMarkers(plan, epochs, hole);
+        producers.inTransaction().forEach(producer -> lost.open.put(producer.producerId(), producer));
+        DamagedSegment old = new DamagedSegment(plan, epochs);
+        try {
+            Optional<List<AbortedTransaction>> aborted =
+                    lost.open.isEmpty() ? Optional.empty() : old.abortedAcross(hole.fromOffset());
+            if (aborted.isPresent()) {
+                lost.addAborts(aborted.get());
+                Optional<ProducerSnapshot> atEnd = producers.storedAfter(plan);
+                if (atEnd.isPresent() && lost.isIndexWhole()) {
+                    lost.addCommits(atEnd.get(), old);
+                }
+            }
+            return lost.markers.values();
+        } finally {
+            old.close();
+        }
+    }
+
+    private void addAborts(List<AbortedTransaction> aborted) {
+        for (AbortedTransaction transaction : aborted) {
+            ProducerView producer = open.remove(transaction.producerId());
+            if (producer != null && hole.contains(transaction.lastOffset())) {
+                add(producer, false, transaction.lastOffset());
+            }
+        }
+    }
+
+    /** Damage up to the segment's end may be a lost segment, whose aborts this index does not list. */
+    private boolean isIndexWhole() {
+        long endOffset = plan.range().toOffset();
+        return hole.toOffset() < endOffset && plan.damage().stream().allMatch(range -> range.toOffset() < endOffset);
+    }
+
+    /** No file has the offset of a commit marker, so each takes the hole's first free offset. */
+    private void addCommits(ProducerSnapshot atEnd, DamagedSegment old) throws IOException {
+        open.keySet()
+                .removeIf(producerId -> atEnd.find(producerId)
+                        .map(ProducerSnapshot.Entry::transactionFirstOffset)
+                        .filter(firstOffset -> 0 <= firstOffset && firstOffset < hole.fromOffset())
+                        .isPresent());
+        dropThoseThatCommitLater(old);
+        long offset = hole.fromOffset();
+        for (ProducerView producer : open.values()) {
+            while (markers.containsKey(offset)) {
+                offset++;
+            }
+            if (hole.contains(offset)) {
+                add(producer, true, offset);
+            }
+        }
+    }
+
+    /** A transaction needs no marker if its producer's next marker commits. The hole may have no offset to spare. */
+    private void dropThoseThatCommitLater(DamagedSegment old) throws IOException {
+        Set<Long> awaited = new HashSet<>(open.keySet());
+        long offset = hole.toOffset();
+        while (!awaited.isEmpty() && offset < plan.range().toOffset()) {
+            DamagedSegment.Piece piece = old.read(offset);
+            for (BatchCursor cursor = new BatchCursor(piece.batches()); cursor.advance(); ) {
+                RecordBatch batch = LegacyMessage.headerOf(cursor.batch());
+                if (batch.isControl() && awaited.remove(batch.producerId()) && commits(batch)) {
+                    open.remove(batch.producerId());
+                }
+                offset = batch.nextOffset();
+            }
+            if (piece.isLast()) {
+                return;
+            }
+            if (piece.damagedToOffset().isPresent()) {
+                offset = Math.max(offset + 1, piece.damagedToOffset().getAsLong());
+            }
+        }
+    }
+
+    private static boolean commits(RecordBatch control) {
+        return ProducerAppends.marker(control, control.baseOffset())
+                .filter(ProducerAppend.Marker::commit)
+                .isPresent();
+    }
+
+    private void add(ProducerView producer, boolean commits, long offset) {
+        TransactionMarker marker = new TransactionMarker(commits, Math.max(0, producer.coordinatorEpoch()));
+        RecordBatch batch = RecordBatch.at(
+                marker.batch(producer.producerId(), producer.producerEpoch(), producer.lastTimestampMs()), 0);
+        batch.stampBaseOffset(offset);
+        batch.stampLeaderEpoch(epochs.epochForOffset(offset).orElse(RecordBatch.NO_LEADER_EPOCH));
+        markers.put(offset, batch);
+    }
+}
