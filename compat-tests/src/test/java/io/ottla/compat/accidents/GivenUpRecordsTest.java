@@ -93,8 +93,34 @@ class GivenUpRecordsTest {
         assertThat(read(DAMAGED)).hasSizeBetween(197, 199);
     }
 
-    /** Runs the command that {@code ottla status} prints, and then the one that this command advises. */
-    private void followAdvice() throws InterruptedException {
+    @Test
+    void theAdviceAlsoWorksForASingleReplica() throws Exception {
+        nodes.found();
+        NewTopic topic =
+                new NewTopic(TOPIC, Map.of(0, List.of(1), 1, List.of(2))).configs(Map.of("min.insync.replicas", "1"));
+        nodes.admin().createTopics(List.of(topic)).all().get();
+        write(20);
+        nodes.stop(1);
+        nodes.log(1, DAMAGED).flipBit(StoredLog.RECORDS_AT);
+        nodes.start(1);
+
+        String line = advisedCommand();
+        assertThat(nodes.terminal().run(line).text()).contains("can get another outcome", "with --offsets 1-1");
+        ToolResult done = nodes.terminal().run(line + " --offsets 1-1");
+
+        assertThat(done.exitCode()).as(done.toString()).isZero();
+        assertThat(read(DAMAGED)).hasSize(19).doesNotContain(1L);
+        nodes.patience()
+                .await(
+                        "the finding to go",
+                        () -> nodes.terminal()
+                                .status()
+                                .finding("replica-damaged")
+                                .isEmpty());
+    }
+
+    /** Reads up to the damage, and returns the command that {@code ottla status} then prints. */
+    private String advisedCommand() throws InterruptedException {
         AtomicReference<String> line = new AtomicReference<>();
         try (Consumer<byte[], byte[]> stuck = consumerOf(DAMAGED)) {
             nodes.patience().await("the advice", () -> {
@@ -107,21 +133,27 @@ class GivenUpRecordsTest {
                 return line.get() != null;
             });
         }
-        ToolResult named = nodes.terminal().run(line.get());
+        return line.get();
+    }
+
+    /** Runs the command that {@code ottla status} prints, and then the one that this command advises. */
+    private void followAdvice() throws InterruptedException {
+        String line = advisedCommand();
+        ToolResult named = nodes.terminal().run(line);
         assertThat(named.text())
                 .as("%s: %s", line, named)
                 .contains("at the offsets 1 to 2.", "The brokers [3] are down", "with --offsets 1-2");
 
         for (String besideOrAPart : List.of("3-50", "2-50")) {
-            ToolResult refused = nodes.terminal().run(line.get() + " --offsets " + besideOrAPart);
+            ToolResult refused = nodes.terminal().run(line + " --offsets " + besideOrAPart);
             assertThat(refused.exitCode()).isOne();
             assertThat(refused.errors()).contains("gave up nothing");
         }
         // No reader gets as far as the last damage, so only the repair finds it.
-        ToolResult tooFew = nodes.terminal().run(line.get() + " --offsets 1-2");
+        ToolResult tooFew = nodes.terminal().run(line + " --offsets 1-2");
         assertThat(tooFew.exitCode()).as(tooFew.toString()).isOne();
         assertThat(tooFew.errors()).contains("has found more damage", "with --offsets 1-151");
-        ToolResult done = nodes.terminal().run(line.get() + " --offsets 1-151");
+        ToolResult done = nodes.terminal().run(line + " --offsets 1-151");
         assertThat(done.exitCode()).as(done.toString()).isZero();
         assertThat(done.text()).contains("readers wait until you have given up all of them");
     }

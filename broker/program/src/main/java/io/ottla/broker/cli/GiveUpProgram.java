@@ -36,6 +36,10 @@ final class GiveUpProgram extends ClientCommand {
 
     private static final long REPAIR_PATIENCE_MS = 120_000;
 
+    private static final String SIDE_EFFECTS =
+            "A transaction that ended in these offsets can get another outcome, mainly if"
+                    + " they reach to the end of a segment. In a compacted topic, a key can get an older value back.";
+
     GiveUpProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -61,7 +65,7 @@ final class GiveUpProgram extends ClientCommand {
                 .addOption(CommandLineModel.option(
                                 OFFSETS,
                                 "FIRST-LAST",
-                                "Gives up the records in this range that no running replica has. All other records stay.")
+                                "Gives up the records in this range that no running replica has.")
                         .type(OffsetRange.class)
                         .converters(GiveUpProgram::range)
                         .build());
@@ -90,7 +94,10 @@ final class GiveUpProgram extends ClientCommand {
             describe(partition, report);
             List<OffsetRange> chosen = report.holesIn(offsets.stream().toList());
             if (offsets.isEmpty()) {
-                adviceFor(report).ifPresent(this::say);
+                adviceFor(report).ifPresent(advice -> {
+                    say(SIDE_EFFECTS);
+                    say(advice);
+                });
             } else if (chosen.isEmpty()) {
                 return fail(
                         ExitCode.FAILED,

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>An operator has given them up by {@code ottla give-up}. The repair then writes the segment without them.
- *       Readers wait for that, since the repair may correct a transaction marker. A follower that has skipped the marker
+ *       Readers wait for that, since the repair may restore a transaction marker. A follower that has skipped the marker
  *       would give the transaction another outcome.
  *   <li>The topic has {@code unclean.leader.election.enable}. The leader's log then stays as it is, so a replica that
  *       returns with the records still repairs it.
@@ -123,7 +123,8 @@ final class Holes {
         Optional<OffsetRange> awaited = unreadable()
                 .filter(range -> !maySkip(range, range.fromOffset(), true))
                 .findFirst();
-        if (awaited.isEmpty()) {
+        // The readers of a single replica fail at once.
+        if (awaited.isEmpty() || !partition.leadership().replicated()) {
             warnAtMs = nowMs + WARNING_MS;
         } else if (leads && nowMs >= warnAtMs) {
             warnAtMs = Long.MAX_VALUE;

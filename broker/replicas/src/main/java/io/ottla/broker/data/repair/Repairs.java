@@ -22,10 +22,6 @@ import java.util.stream.Stream;
 
 /** Runs the repairs on all shards, and tells how they stand. Safe from any thread. */
 public final class Repairs {
-    /** The reason why a partition without other replicas has nothing to give up. */
-    public static final String ONE_REPLICA =
-            "it has one replica, so its readers do not wait, and can seek past damaged records";
-
     private final Partitions partitions;
     private final List<ShardRepairs> shards;
 

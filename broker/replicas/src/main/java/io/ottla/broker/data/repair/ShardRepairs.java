@@ -84,8 +84,6 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
                     .filter(found -> found.known().leader() == found.view().nodeId());
             if (peers.isEmpty()) {
                 then.accept(HoleReport.refused("its leader has changed", true));
-            } else if (!partition.leadership().replicated()) {
-                then.accept(HoleReport.refused(Repairs.ONE_REPLICA, false));
             } else {
                 watch(partition, turn).giveUp(wanted, peers.get(), then);
             }

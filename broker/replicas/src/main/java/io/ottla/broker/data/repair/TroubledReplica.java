@@ -154,10 +154,12 @@ final class TroubledReplica {
 
     private Situation situation(Peers peers) {
         PartitionLog log = partition.log();
-        Optional<OffsetRange> due =
-                partition.leadership().replicated() || log.health().rebuild().isPresent()
-                        ? log.repairs().due()
-                        : Optional.empty();
+        // A single replica has no source, and so writes a segment again only for a rebuild or for given-up records.
+        Optional<OffsetRange> due = log.repairs()
+                .due()
+                .filter(range -> partition.leadership().replicated()
+                        || log.health().rebuild().isPresent()
+                        || holes.isGivenUp(range));
         // A stale follower does not fetch, so its high watermark stands still. Its leader delivers only committed
         // records.
         boolean isCommitted = machine.isStaleIn(partition.leadership().epoch()) || due.isEmpty() || !awaitsCommit();

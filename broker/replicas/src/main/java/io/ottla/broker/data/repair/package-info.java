@@ -68,7 +68,8 @@
  *   <dt>a tiered follower has lost the producers' snapshot of its first local segment
  *   <dd>The follower steps aside, truncates its whole local log, and copies the records that come after the uploaded ones.
  *   <dt>the partition has no other replica
- *   <dd>Nothing is repaired. Readers of the damage get {@code CORRUPT_MESSAGE}, and can seek past it.
+ *   <dd>Nothing is repaired until an operator gives the records up. Readers of the damage get {@code CORRUPT_MESSAGE}, and
+ *       can seek past it.
  *   <dt>the disk has no room for the repair
  *   <dd>The repair waits for room for one segment, for which it may use {@code ottla.disk.reserve.bytes}. The replica
  *       keeps its damage and stays in sync; a leader steps aside for a moment. Compaction works on the log's other

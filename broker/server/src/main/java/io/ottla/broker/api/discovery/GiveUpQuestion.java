@@ -19,6 +19,10 @@ public record GiveUpQuestion(Supplier<Optional<Repairs>> repairs) implements Own
     /** The leader compares each range with each hole, on its shard. */
     public static final int RANGES_MAX = 1_000;
 
+    static final String NO_REPAIRS =
+            "a node without a controller listener does not repair its logs. 'ottla status' names"
+                    + " the damaged offsets, and consumers can seek past them";
+
     @Override
     public boolean isIn(List<RawTaggedField> ofRequest) {
         return GiveUpField.isIn(ofRequest);
@@ -35,7 +39,7 @@ public record GiveUpQuestion(Supplier<Optional<Repairs>> repairs) implements Own
         } else if (request.isEmpty() || request.get().wanted().size() > RANGES_MAX) {
             report.complete(HoleReport.refused("the broker cannot read the request", false));
         } else if (running.isEmpty()) {
-            report.complete(HoleReport.refused(Repairs.ONE_REPLICA, false));
+            report.complete(HoleReport.refused(NO_REPAIRS, false));
         } else {
             running.get().giveUp(request.get().partition(), request.get().wanted(), report::complete);
         }

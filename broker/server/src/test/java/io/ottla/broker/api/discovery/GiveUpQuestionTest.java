@@ -3,7 +3,6 @@ package io.ottla.broker.api.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.repair.HoleReport;
-import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
@@ -62,7 +61,7 @@ class GiveUpQuestionTest {
     @Test
     void itNeedsTheRightOfAnUncleanElection() {
         assertThat(refusalOf(REQUEST, new AllBut(Operation.ALTER))).contains("Alter on the cluster");
-        assertThat(refusalOf(REQUEST, new AllBut(Operation.CLUSTER_ACTION))).isEqualTo(Repairs.ONE_REPLICA);
+        assertThat(refusalOf(REQUEST, new AllBut(Operation.CLUSTER_ACTION))).isEqualTo(GiveUpQuestion.NO_REPAIRS);
     }
 
     @ParameterizedTest
