@@ -91,6 +91,7 @@ class MirrorAdviceTest {
         sites.succeed("start", "old", "--topics", "in", "--groups", "([a-z]|-)+");
         source.commit("a".repeat(30_000), "in", new OffsetAndMetadata(0));
         Await.until(() -> sites.succeed("status").contains("takes too many steps for the name 'aaa"));
+        assertThat(sites.succeed("status")).contains("new topics and the groups' offsets may not be copied");
         source.commit("late", "in", new OffsetAndMetadata(0));
 
         sites.succeed("start", "old", "--topics", "in", "--groups", "[a-z-]+");

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /** The answer of {@code ottla mirror status}: the state of each source and of its topics. */
 public final class MirrorStatus {
+    /** A longer name of a topic widens only its own row. */
+    private static final int NAME_WIDTH_MAX = 60;
+
     private final Survey survey;
     private final Map<String, List<MirrorCluster.Topic>> bySource = new TreeMap<>();
     private final Map<String, List<PartitionReport>> byTopic = new HashMap<>();
@@ -111,7 +114,10 @@ public final class MirrorStatus {
     }
 
     private List<String> table(String source, List<MirrorCluster.Topic> topics, Map<String, Long> left) {
-        int width = topics.stream().mapToInt(topic -> topic.name().length()).reduce("TOPIC".length(), Math::max);
+        int width = topics.stream()
+                .mapToInt(topic -> topic.name().length())
+                .filter(length -> length <= NAME_WIDTH_MAX)
+                .reduce("TOPIC".length(), Math::max);
         String format = "  %-" + width + "s  %-9s  %10s  %13s  %11s  %s";
         List<String> lines = new ArrayList<>();
         for (MirrorCluster.Topic topic : topics) {

@@ -217,9 +217,15 @@ public final class Keeper {
                     round.problems(),
                     Optional.empty());
             return new Found(report, OptionalLong.of(begunMs));
-        } catch (IOException | BoundedPattern.Unusable e) {
-            return new Found(found.report().with(List.of(e.getMessage())), found.begunMs());
+        } catch (IOException e) {
+            return failedRound(e.getMessage());
+        } catch (BoundedPattern.Unusable e) {
+            return failedRound(e.getMessage() + ". Until then, new topics and the groups' offsets may not be copied");
         }
+    }
+
+    private Found failedRound(String problem) {
+        return new Found(found.report().with(List.of(problem)), found.begunMs());
     }
 
     /** Copies the settings and the ACLs, and looks for all that has stayed behind. */

@@ -304,7 +304,8 @@ record SignRules(int brokerId, Sign sign) {
     private Finding uploadWaits() {
         String wait = Words.span(Signs.UPLOAD_WAIT_MAX.toMillis());
         return of(Kind.UPLOADS_WAIT, "Segments of " + partitions() + " have waited over " + wait + " for their upload")
-                .because("The store fails, the copy quota is below the rate of writes, or a transaction is open.")
+                .because(
+                        "The store fails, the copy quota is below the rate of writes, a transaction is open, or a segment is damaged.")
                 .remedy("Look for an error in the log of " + broker() + ", or raise the quota.");
     }
 
@@ -344,7 +345,8 @@ record SignRules(int brokerId, Sign sign) {
     private Finding mirrorIncomplete() {
         return of(Kind.MIRROR_INCOMPLETE, "Some topics, settings or offsets of " + sign.detail() + " are not copied")
                 .because(
-                        "A right is missing, a name is taken, a group has members here, or the source is out of reach.")
+                        "A right is missing, a name is taken, a group has members here, a pattern takes too many steps,"
+                                + " or the source is out of reach.")
                 .remedy("To see which, run:", "mirror", "status", CONNECTION);
     }
 
