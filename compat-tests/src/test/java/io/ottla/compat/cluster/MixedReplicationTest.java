@@ -139,8 +139,12 @@ class MixedReplicationTest extends OnMixedClusters {
             replicas.lead(cut, leader);
             write(dying, cut, "kept", "all");
             write(dying, deleted, "deleted", "all");
-            other.signal("STOP");
-            write(dying, cut, "lost", "1");
+            try (Producer<String, String> producer = producer(dying, "1")) {
+                // A producer asks any broker for metadata, and would wait for the frozen one.
+                producer.partitionsFor(cut.topic());
+                other.signal("STOP");
+                write(producer, cut, "lost");
+            }
             dying.kill();
             assertThat(Replicas.bytes(dying, cut)).hasSizeGreaterThan(Replicas.bytes(other, cut).length);
             other.signal("CONT");
@@ -171,15 +175,23 @@ class MixedReplicationTest extends OnMixedClusters {
                 .offset();
     }
 
-    /** Writes ten batches, each after the answer to the one before. */
+    private static Producer<String, String> producer(Target node, String acks) {
+        return Clients.producer(node, Map.of("acks", acks, "enable.idempotence", false));
+    }
+
     private static void write(Target node, TopicPartition partition, String value, String acks)
             throws ExecutionException, InterruptedException {
-        try (Producer<String, String> producer =
-                Clients.producer(node, Map.of("acks", acks, "enable.idempotence", false))) {
-            for (int batch = 0; batch < 10; batch++) {
-                producer.send(new ProducerRecord<>(partition.topic(), 0, null, value + " " + batch))
-                        .get();
-            }
+        try (Producer<String, String> producer = producer(node, acks)) {
+            write(producer, partition, value);
+        }
+    }
+
+    /** Writes ten batches, each after the answer to the one before. */
+    private static void write(Producer<String, String> producer, TopicPartition partition, String value)
+            throws ExecutionException, InterruptedException {
+        for (int batch = 0; batch < 10; batch++) {
+            producer.send(new ProducerRecord<>(partition.topic(), 0, null, value + " " + batch))
+                    .get();
         }
     }
 }
