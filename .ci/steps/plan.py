@@ -19,7 +19,7 @@ from sources import Sources
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
-FORMER_RELEASE = "cdbc2c886"
+FORMER_RELEASE = "964b2e5ea"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
 SIZES = ["-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100"]
