@@ -4,12 +4,17 @@
 <module name="Checker">
   <property name="severity" value="error"/>
   <property name="charset" value="UTF-8"/>
-  <module name="FileLength">
-    <property name="max" value="500"/>
-  </module>
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile"/>
   <module name="TreeWalker">
+    <!-- The length of a file. Imports, comments and blank lines do not count, so nobody deletes a comment to fit. -->
+    <module name="RegexpSinglelineJava">
+      <property name="id" value="FileLength"/>
+      <property name="format" value="^(?!import )\s*\S"/>
+      <property name="ignoreComments" value="true"/>
+      <property name="maximum" value="420"/>
+      <property name="message" value="The file has more than 420 lines of code. Divide it by subject."/>
+    </module>
     <module name="MethodLength">
       <property name="max" value="60"/>
     </module>
