@@ -8,17 +8,10 @@ const scripts = readdirSync(PAGES).filter(name => name.endsWith('.js')).map(name
 
 /** The console's scripts share one scope, so each sees the top-level names of the others. */
 const namesBeside = script => Object.fromEntries(scripts.filter(other => other !== script)
-  .flatMap(other => [...readFileSync(other, 'utf8').matchAll(/^(const|let|class|(?:async )?function) ([\w$]+)/gm)])
+  .flatMap(other => [...readFileSync(other, 'utf8').matchAll(/^(const|let|class|(?:async )?function(?: \*)?) ([\w$]+)/gm)])
   .map(([, kind, name]) => [name, kind === 'let' ? 'writable' : 'readonly']))
 
 export default [
-  {
-    ignores: [
-      `${PAGES}/{console,elements,pages,requests,topic,words}.js`,
-      'compat-tests/clients/node/{cases,kafkajs,platformatic}.mjs',
-      'compat-tests/console/{cost,kept,load,pages,script,sources}.mjs'
-    ]
-  },
   js.configs.recommended,
   // Tests run in Node, and pass functions to the browser.
   { files: ['**/*.mjs'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },

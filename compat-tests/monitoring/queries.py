@@ -103,7 +103,7 @@ def check_dashboard(cluster, tiered, prometheus, began):
         query = expression.replace("$job", job).replace("$__rate_interval", f"{RATE_INTERVAL_S}s")
         last = {}
 
-        def holds():
+        def holds(title=title, query=query, last=last):
             last["found"] = prometheus.query(query)
             try:
                 return expected[title](last["found"]) or None
@@ -186,12 +186,12 @@ def main():
         check_dashboard(cluster, tiered, prometheus, began)
         check_alerts(cluster, prometheus)
     except AssertionError as failure:
-        print(f"FAILED  {failure}", file=sys.stderr)
+        print(f"FAILED  {failure}\nthe logs and data of this test are kept in {folder}", file=sys.stderr)
         return 1
     finally:
         for part in reversed(running):
             part.close()
-        shutil.rmtree(folder)
+    shutil.rmtree(folder)
     print(f"all queries are right, after {time.time() - began:.0f} s")
     return 0
 
