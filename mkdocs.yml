@@ -101,4 +101,6 @@ nav:
       - Packages: internals/packages.md
       - Helm chart: internals/kubernetes.md
       - Benchmarks: internals/performance.md
+      - Tests: internals/tests.md
       - Soak: internals/soak.md
+      - Make a release: internals/releases.md

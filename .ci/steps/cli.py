@@ -1,16 +1,21 @@
 """The command line of .ci/run, .ci/long and .ci/deep."""
 
 import argparse
+import fcntl
 import signal
+import subprocess
 import sys
-from collections.abc import Callable
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import report
+from checkout import Checkout
 from journal import Journal
-from runner import Run, locked
-from sources import Sources, is_among_sources
+from runner import Run
 from step import Step
+
+INTERRUPTED_STATUS = 130
 
 
 @dataclass(frozen=True)
@@ -22,75 +27,95 @@ class Command:
     steps: list[Step]
     checking_build: list[Step] = field(default_factory=list)
     """Steps that build and check. They take the place of the build, unless the user names only other steps."""
-    saved: str = ".ci/saved/results.jsonl"
+    on_request: list[Step] = field(default_factory=list)
+    """Steps that run only if the user names them, or if --since finds a change in their paths."""
+    resumes: bool = True
+    """Whether the command leaves out the steps that have passed on the present commit."""
     subfolder: str = ""
-    after_save: Callable[[Journal], None] = lambda _: None
 
 
 def is_named(step: Step, name: str) -> bool:
     return f"{step.name}/".startswith(name.rstrip("/") + "/")
 
 
-def parser_of(command: Command, results: Path) -> argparse.ArgumentParser:
+def parser_of(command: Command) -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog=command.program, description=command.description)
+    parser.set_defaults(since=None, candidate=None)
     parser.add_argument(
         "names", nargs="*", metavar="NAME", help="a step, which runs even if it has passed, or the group before its slash")
-    parser.add_argument("--list", action="store_true", help="only print the table")
-    parser.add_argument("--save", action="store_true", help="only write the last results to .ci/saved, for a commit")
+    parser.add_argument("--list", action="store_true", help="only print the steps with their last results")
+    if command.on_request:
+        parser.add_argument("--since", metavar="COMMIT", help="add the steps of the parts whose files differ from this commit")
+    if command.resumes:
+        parser.add_argument("--candidate", metavar="COMMIT", help="also leave out the steps that have passed on this commit or since")
     parser.add_argument("--seed", type=int, help="the seed of an earlier run, from the table")
-    parser.add_argument(
-        "--results", type=Path, default=results, metavar="FOLDER",
-        help="where results and logs go, in place of .ci/results. Checkouts that share it divide the steps")
+    parser.add_argument("--no-build", action="store_true", help="use the build that an earlier run of this command has left")
     return parser
 
 
-def main(checkout: Path, command: Command) -> int:
-    """Returns 0 if all chosen steps have passed on the present sources."""
-    own_folder = checkout / ".ci" / "results"
-    parser = parser_of(command, own_folder)
+def choose(command: Command, checkout: Checkout, options: argparse.Namespace) -> list[Step]:
+    usual = [*command.checking_build, *command.steps]
+
+    def is_chosen(step: Step) -> bool:
+        if options.since and step.paths and checkout.changed_since(options.since, *step.paths.split()):
+            return True
+        if options.names:
+            return any(is_named(step, name) for name in options.names)
+        return step in usual or (options.list and not options.since)
+
+    return list(filter(is_chosen, [*usual, *command.on_request]))
+
+
+def valid_commits(command: Command, checkout: Checkout, candidate: str | None) -> set[str]:
+    """Returns the commits on which an earlier pass counts. Uncommitted changes have no name, so no pass counts for them."""
+    if candidate:
+        return checkout.commits_from(candidate)
+    commit = checkout.commit()
+    return {commit} if command.resumes and not commit.endswith("+") else set()
+
+
+def main(folder: Path, command: Command) -> int:
+    """Returns 0 if all chosen steps have passed."""
+    begun_s = time.monotonic()
+    checkout, results = Checkout(folder), folder / ".ci/results"
+    parser = parser_of(command)
     options = parser.parse_args()
-    steps = [*command.checking_build, *command.steps]
+    chosen = choose(command, checkout, options)
     for name in options.names:
-        if not any(is_named(step, name) for step in steps):
+        if not any(is_named(step, name) for step in chosen):
             parser.error(f"there is no step or group '{name}'; --list shows them")
-    results = options.results.resolve()
-    for file in filter(Path.is_file, (results, *results.parents)):
-        parser.error(f"--results needs a folder, and {file} is a file")
-    if is_among_sources(results, checkout):
-        parser.error("--results needs a folder outside the checkout, or one that Git ignores")
-    chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
-    build = command.checking_build if any(step in command.checking_build for step in chosen) else [command.build]
-    journal = Journal(results / command.subfolder, checkout / command.saved)
-    run = Run(checkout, journal, build, command.build.name, options.seed)
-    if options.save:
-        if changed := run.sources.uncommitted_product:
-            parser.error(f"--save would drop the commit's results: the product has uncommitted changes, such as {min(changed)}")
-        run.save(steps)
-        command.after_save(journal)
-    if options.list or options.save:
+    try:
+        run = Run(checkout, Journal(results / command.subfolder), options.seed, valid_commits(command, checkout, options.candidate))
+    except subprocess.CalledProcessError as refusal:
+        parser.error("--candidate needs the present commit or one of its ancestors" if options.candidate else refusal.stderr)
+    if options.list:
         # A reader such as head may leave early.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
-        run.print_table(chosen)
+        report.print_table(run, chosen)
         return 0
 
-    with locked(own_folder / "lock") as is_alone:
-        if not is_alone:
-            sys.exit("steps are running in this checkout; use a second one, with the same --results")
-        status = run_until_signal(run, chosen, options.names)
-    run.print_table(steps)
-    if status == 0 and run.is_plan_outdated():
-        sys.exit("the sources have changed, and may have more tests; run the command again")
+    build = [] if options.no_build else [command.build]
+    if any(step in command.checking_build for step in chosen):
+        build = [step for step in command.checking_build if step in chosen or not options.no_build]
+    results.mkdir(parents=True, exist_ok=True)
+    with (results / "lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            sys.exit("steps are running in this checkout; wait for them, or use a second clone")
+        status = run_until_signal(run, build, chosen, options.names)
+    report.print_slowest_classes(run.journal, run.attempts)
+    report.print_table(run, chosen)
+    report.print_totals(run.attempts, time.monotonic() - begun_s)
     return status
 
 
-def run_until_signal(run: Run, chosen: list[Step], names: list[str]) -> int:
+def run_until_signal(run: Run, build: list[Step], chosen: list[Step], names: list[str]) -> int:
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         # A signal that the caller ignores, as nohup does, stays ignored.
         if signal.getsignal(number) != signal.SIG_IGN:
             signal.signal(number, signal.default_int_handler)
     try:
-        is_built = run.run_all(chosen, repeated=names)
+        return 0 if run.run_all(build, chosen, repeated=names) and all(map(run.has_passed, chosen)) else 1
     except KeyboardInterrupt:
-        return 130
-    sources = Sources(run.checkout)
-    return 0 if is_built and all(run.has_passed(step, sources) for step in chosen) else 1
+        return INTERRUPTED_STATUS

@@ -5,12 +5,10 @@ Each step but the soak is planned for 15 minutes on two cores.
 
 import sys
 from collections.abc import Iterator
-from dataclasses import replace
 
 from cli import Command, main
 from commands import BUILD, KEEP_BUILD, QUIET, in_virtual_time, script, soak
 from junit import CHECKOUT
-from parts import ALL_PARTS
 from plan import FORMER_RELEASE
 from step import Step
 from suite import Suite
@@ -118,7 +116,7 @@ def sweeps() -> Iterator[Step]:
 
 
 def steps() -> list[Step]:
-    listed = [
+    return [
         *tests(),
         *(script(f"matrix/{part}", "compat-tests/run", "--part", part) for part in ("clients", "tools", "applications")),
         script("packages/chart", "compat-tests/chart/run"),
@@ -126,8 +124,7 @@ def steps() -> list[Step]:
         *sweeps(),
         soak(120),
     ]
-    return [replace(step, reads=ALL_PARTS) for step in listed]
 
 
 if __name__ == "__main__":
-    sys.exit(main(CHECKOUT, Command(".ci/deep", __doc__, BUILD, steps(), saved=".ci/saved/deep-results.jsonl", subfolder="deep")))
+    sys.exit(main(CHECKOUT, Command(".ci/deep", __doc__, BUILD, steps(), subfolder="deep")))

@@ -1,21 +1,16 @@
-"""Runs the steps before a release that have yet to pass: the tag "long", all seeds, the tests of the full tier for which
-.ci/run has no room, other clients, the packages and the soak. A result counts as long as the step's own tests are
-unchanged, and the parts of the product that it reads.
+"""Runs the steps before a release: the tag "long", all seeds, the tests of the full tier for which .ci/run has no room,
+other clients, the packages and the soak. It leaves out the steps that have passed on the present commit.
 """
 
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 from cli import Command, main
 from commands import BUILD, JUNIT, LINT_JAVA, OPTIONS, QUIET, in_virtual_time, script, soak
 from junit import CHECKOUT
-from own_files import OwnFiles
-from parts import ALL_PARTS, CHART, CONSOLE_PAGES, CORE, DEMO, IMAGE, JUNIT_MODULES, MONITORING, PACKAGES, Part
 from placement import DEMO_TESTS, JUNIT_TESTS, in_long
-from sources import Sources
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
@@ -23,7 +18,7 @@ FORMER_RELEASE = "964b2e5ea"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 
 SIZES = ["-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100"]
-# With this variable, a script fails if it cannot install a program. A pass is kept, so it must have tried its part.
+# With this variable, a script fails if it cannot install a program.
 NO_SKIP = "CI=true"
 BOTH_BROKERS = "-Dcompat.targets=ottla,reference"
 CHEAP_SECOND_COMPILER = ["-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500", "-XX:LoopOptsCount=5", "-XX:-DoEscapeAnalysis"]
@@ -39,7 +34,6 @@ class Group:
     portions: int = 1
     options: tuple[str, ...] = ()
     before: tuple[str, ...] = ()
-    reads: tuple[Part, ...] = (CORE,)
 
 
 # A class belongs to the first group that matches it. Slow groups come early, so that none ends long after the others.
@@ -68,10 +62,10 @@ GROUPS = [
     Group("tools", "compat.tools.*"),
     Group("bucket", "compat.tier.* ottla.s3.*"),
     Group("backups", "compat.backup.*"),
-    Group("distribution", "compat.distribution.* compat.demo.*", reads=(CORE, DEMO, IMAGE, PACKAGES)),
+    Group("distribution", "compat.distribution.* compat.demo.*"),
     Group("clients", "ottla.compat.*"),
     Group("simulated-nodes", "node.simulation.*", places=BACKGROUND),
-    Group("console", "observe.console.* node.Console", reads=(CORE, CONSOLE_PAGES)),
+    Group("console", "observe.console.* node.Console"),
     Group("broker", "ottla.broker.*"),
     Group("others", "*"),
 ]
@@ -83,28 +77,18 @@ SEEDS = {"Cluster": 600, "Mirror": 200, "Tiered": 200, "Backup": 200, "OrderedQu
 ON_OTHER_DISKS = "ottla.storage.* controller.driver.* data.logs.* data.cleaner.*"
 UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
 
-KAFKA = "compat-tests/reference/*"
-MATRIX = f"{KAFKA} compat-tests/allowed/* */matrix/MatrixMain.java"
-USERS_PROJECTS = "junit/projects/oldest-versions/* junit/projects/spring-boot-3/* junit/projects/src/*"
-CONTAINERS = "compat-tests/image/*/containers.conf"
-
-# The files of steps that neither their commands nor their classes name. Both sides are patterns.
-FURTHER_FILES = {
-    "tests/*": KAFKA,
-    "kafka/*": KAFKA,
-    "tests/accidents/*": "bench/pom.xml",
-    "parts/demo": KAFKA,
-    "soak": "bench/run",
-    "lint-all-java": "*.java *pom*.xml .mvn/checkstyle.xml",
-    "laptops/wine": ".ci/wine-java .ci/steps/junit.py",
-    "matrix/clients": f"{MATRIX} compat-tests/clients/* compat-tests/image/* */KcatTest.java",
-    "matrix/applications": f"{MATRIX} compat-tests/applications/* junit/examples/*",
-    "matrix/console": "compat-tests/console/*",
-    "matrix/spring": "junit/projects/spring-versions/*",
-    "matrix/python-example": "junit/examples/python/*",
-    "packages/release": f"{CONTAINERS} junit/projects/oldest-versions/* junit/projects/src/*",
-    "packages/projects": "junit/projects/libraries/*",
-    "packages/kinds": f"{CONTAINERS} package/try* SECURITY.md docs/secured-cluster.md",
+# The files of each part of the product, with those of its tests. '.ci/run --since' looks for changes in them.
+PATHS_OF_PARTS = {
+    "parts/image": "package/image/build package/image/parts package/image/root/* compat-tests/image/*",
+    "parts/packages": """package/build package/debian/* package/install package/server.properties package/release
+        package/bill.jq package/test package/try*""",
+    "parts/users-projects": """junit/ottla-junit/* junit/ottla-junit-spring/*
+        junit/projects/oldest-versions/* junit/projects/spring-boot-3/* junit/projects/src/*""",
+    "parts/console": "broker/console/src/main/resources/* compat-tests/console/*",
+    "parts/chart": "package/chart/* compat-tests/chart/*",
+    "parts/monitoring": "package/monitoring/* compat-tests/monitoring/*",
+    "parts/demo": "package/demo/* */compat/demo/*",
+    "parts/junit": "junit/ottla-junit/* junit/ottla-junit-spring/*",
 }
 
 # Tests in virtual time have the same seeds in each run, so that one commit has one result. .ci/deep draws fresh ones.
@@ -113,14 +97,14 @@ FIRST_SEED = 1
 
 def simulated(name: str, arguments: list[str]) -> Step:
     # In a run of about a minute, the second compiler takes more CPU time than it saves.
-    takes_minutes = name.removeprefix("sweeps/") in SEEDS or name == "tests/simulated-nodes"
+    takes_minutes = name.partition("/")[2] in SEEDS or name == "tests/simulated-nodes"
     compilers = CHEAP_SECOND_COMPILER if takes_minutes else ["-XX:TieredStopAtLevel=1"]
     return in_virtual_time(name, [*compilers, *arguments], FIRST_SEED)
 
 
 def in_real_time(name: str, group: Group, arguments: list[str]) -> Step:
     command = [*group.before, *JUNIT, *OPTIONS, *SIZES, *group.options, *arguments]
-    return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places, reads=group.reads)
+    return Step(name, lambda seed: [*command, f"-Dottla.seed={seed}"], counts_tests=True, places=group.places)
 
 
 def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str) -> Iterator[Step]:
@@ -142,13 +126,20 @@ def grouped(prefix: str, arguments_of: dict[JavaClass, list[str]], *options: str
 
 def tests(suite: Suite) -> Iterator[Step]:
     left = {test: in_long(test) for test in suite.tests if not test.matches(f"{DEMO_TESTS} {JUNIT_TESTS}")}
-    swept = {name: left.pop(test) for name, test in suite.simulations().items()}
+    for test in suite.simulations().values():
+        del left[test]
     models = [test for test in left if test.is_seeded() and not test.matches("node.simulation.* ottla.compat.*")]
     yield simulated("tests/models", [choice for test in models for choice in left.pop(test)])
     yield from grouped("tests", left)
-    for name in sorted(swept, key=lambda name: -SEEDS.get(name, 0)):
-        count = [f"-Dottla.seeds={SEEDS[name]}"] if name in SEEDS else []
-        yield simulated(f"sweeps/{name}", [*count, *swept[name]])
+
+
+def sweeps(suite: Suite, tenth: bool = False) -> Iterator[Step]:
+    """Has a step for each simulation, with all its seeds or with a tenth of them."""
+    for name, test in sorted(suite.simulations().items(), key=lambda simulation: -SEEDS.get(simulation[0], 0)):
+        count = [f"-Dottla.seeds={SEEDS[name] // (10 if tenth else 1)}"] if name in SEEDS else []
+        # The full tier has a tenth of the seeds that @Seeded names.
+        tier = ["-Dottla.tier=full"] if tenth and not count else []
+        yield simulated(f"{'tenth' if tenth else 'sweeps'}/{name}", [*count, *tier, *in_long(test)])
 
 
 def on_kafka(suite: Suite) -> Iterator[Step]:
@@ -171,32 +162,30 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
     for system in ("windows", "macos"):
         yield simulated(f"laptops/{system}-disk", [f"-Dottla.disk={system}", "-Dottla.seeds=10", *chosen(ON_OTHER_DISKS)])
     command = [sys.executable, "-B", ".ci/steps/wine.py", *chosen(UNDER_WINE)]
-    yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1, reads=(CORE, JUNIT_MODULES))
+    yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1)
 
 
 def of_parts(suite: Suite, short: bool = False) -> list[Step]:
     """Returns the steps that each test one part. .ci/run has short forms of those that take ten minutes."""
-
-    def of(part: Part, tests: str, step: Step, *more: Part) -> Step:
-        return replace(step, reads=(CORE, part, *more), subject=f"{part.patterns} {tests}")
 
     def classes(name: str, patterns: str) -> Step:
         chosen = [choice for test in suite.tests if test.matches(patterns) for choice in in_long(test)]
         return in_real_time(name, Group(name, patterns), chosen)
 
     short_forms = [
-        of(IMAGE, "compat-tests/image/*", script("parts/image", "compat-tests/run", "--short", "--target", "ottla"), DEMO),
-        of(PACKAGES, "package/test package/try*", script("parts/packages", "package/test", "--short", places=2), IMAGE),
+        script("parts/image", "compat-tests/run", "--short", "--target", "ottla"),
+        script("parts/packages", "package/test", "--short", places=2),
     ]
-    return [
+    listed = [
         *(short_forms if short else []),
-        of(JUNIT_MODULES, USERS_PROJECTS, users_projects(suite)),
-        of(CONSOLE_PAGES, "compat-tests/console/*", script("parts/console", NO_SKIP, "compat-tests/console/run", places=2)),
-        of(CHART, "compat-tests/chart/*", script("parts/chart", "compat-tests/chart/run", "--short", places=1), IMAGE, MONITORING),
-        of(MONITORING, "compat-tests/monitoring/*", script("parts/monitoring", NO_SKIP, "compat-tests/monitoring/run", places=1)),
-        of(DEMO, "*/compat/demo/*", classes("parts/demo", DEMO_TESTS)),
-        of(JUNIT_MODULES, "", classes("parts/junit", JUNIT_TESTS)),
+        users_projects(suite),
+        script("parts/console", NO_SKIP, "compat-tests/console/run", places=2),
+        script("parts/chart", "compat-tests/chart/run", "--short", places=1),
+        script("parts/monitoring", NO_SKIP, "compat-tests/monitoring/run", places=1),
+        classes("parts/demo", DEMO_TESTS),
+        classes("parts/junit", JUNIT_TESTS),
     ]
+    return [replace(step, paths=PATHS_OF_PARTS[step.name]) for step in listed]
 
 
 def users_projects(suite: Suite) -> Step:
@@ -207,40 +196,26 @@ def users_projects(suite: Suite) -> Step:
     return replace(script("parts/users-projects", "mvn", *QUIET, "verify", *chosen), counts_tests=True)
 
 
-def with_own_files(steps: Iterable[Step]) -> Iterator[Step]:
-    files = OwnFiles(Sources(CHECKOUT))
-    of_pages = {"packages/release": files.first_commands, "packages/kinds": files.packed_links}
-    for step in steps:
-        further = [patterns for names, patterns in FURTHER_FILES.items() if fnmatchcase(step.name, names)]
-        command = step.command(FIRST_SEED)
-        excerpts = of_pages[step.name]() if step.name in of_pages else files.allowed_skips(command)
-        own_files = files.of(command, " ".join([*further, step.subject]).split())
-        yield replace(step, own_files=own_files, excerpts=frozenset(excerpts))
-
-
 def steps() -> list[Step]:
     suite = Suite(CHECKOUT)
-
-    def reading(step: Step, *parts: Part) -> Step:
-        return replace(step, reads=(CORE, *parts))
-
     listed = [
-        Step("lint-all-java", lambda _: LINT_JAVA, places=1, reads=(CORE, DEMO, JUNIT_MODULES)),
-        reading(matrix(suite, "clients"), IMAGE, DEMO),
-        reading(matrix(suite, "applications"), JUNIT_MODULES),
+        Step("lint-all-java", lambda _: LINT_JAVA, places=1),
+        matrix(suite, "clients"),
+        matrix(suite, "applications"),
         soak(15, places=PLACES),
         *tests(suite),
+        *sweeps(suite),
         *on_kafka(suite),
         *on_laptops(suite),
         *of_parts(suite),
-        Step("packages/release", lambda _: ["package/test-release"], places=2, reads=ALL_PARTS),
-        reading(Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2), JUNIT_MODULES, PACKAGES),
-        replace(script("packages/kinds", "package/test", places=1), reads=ALL_PARTS),
-        reading(script("matrix/console", "compat-tests/console/run", "--workday", places=1), CONSOLE_PAGES),
-        reading(Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2), JUNIT_MODULES, PACKAGES),
+        Step("packages/release", lambda _: ["package/test-release"], places=2),
+        Step("packages/projects", lambda _: ["junit/projects/libraries/run"], places=2),
+        script("packages/kinds", "package/test", places=1),
+        script("matrix/console", "compat-tests/console/run", "--workday", places=1),
+        Step("matrix/spring", lambda _: ["junit/projects/spring-versions/run"], places=2),
         script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run", places=1),
     ]
-    return list(with_own_files(sorted(listed, key=lambda step: -step.places)))
+    return sorted(listed, key=lambda step: -step.places)
 
 
 if __name__ == "__main__":

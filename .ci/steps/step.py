@@ -9,12 +9,9 @@ import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from enum import Enum, auto
 from pathlib import Path
 
-from journal import FAILED, INTERRUPTED, PASSED, TIMED_OUT, Attempt
-from parts import CORE, Part
-from sources import Sources, matching
+from journal import FAILED, PASSED, TIMED_OUT, UNFINISHED, Attempt
 
 GRACE_S = 20
 POLL_S = 0.02
@@ -31,24 +28,7 @@ BACKGROUND_STEPS = 2
 LOW_PRIORITY = ["sh", "-c", '{ echo 19 > /proc/self/autogroup; } 2> /dev/null; exec nice -n 19 "$@"', "sh"]
 
 # Surefire's last line for a module. Its lines for single classes go on with the time.
-TESTS_OF_MODULE = re.compile(r"Tests run: (\d+), Failures: \d+, Errors: \d+, Skipped: (\d+)$", re.MULTILINE)
-
-
-class Due(Enum):
-    """When a command runs a step."""
-
-    AFTER_ANY_CHANGE = auto()
-    """Unless the step has passed on the present parts that it reads, and with its present tests."""
-    AFTER_CHANGE_OF_SUBJECT = auto()
-    """Unless the step has passed on its present subject, whatever has changed elsewhere."""
-    ALWAYS = auto()
-
-
-@dataclass(frozen=True)
-class Outcome:
-    result: str
-    cpu_seconds: int = 0
-    note: str = ""
+TESTS_OF_MODULE = re.compile(r"Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)$", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -63,30 +43,8 @@ class Step:
     places: int = ALONE
     seed: int | None = None
     """The seed of a step that gets no fresh one."""
-    reads: tuple[Part, ...] = (CORE,)
-    """The parts of the product that the result depends on."""
-    subject: str = ""
-    """Patterns for the files of the one part that the step tests, and for those of its tests."""
-    due: Due = Due.AFTER_ANY_CHANGE
-    own_files: frozenset[str] | None = None
-    """The files outside the product that the result depends on. By default, these are all."""
-    excerpts: frozenset[str] = frozenset()
-    """The parts of other files that the result depends on."""
-
-    def digest(self, sources: Sources) -> str:
-        files = sources.states if self.own_files is None else self.own_files
-        return sources.digest(files, *self.command(self.seed or 0), *sorted(self.excerpts))
-
-    def subject_digest(self, sources: Sources) -> str:
-        return sources.digest(matching(sources.code, self.subject.split())) if self.subject else ""
-
-    def outdates(self, attempt: Attempt, sources: Sources) -> str:
-        """Returns why an attempt does not count for these sources, or an empty text if it counts."""
-        if self.due is Due.AFTER_CHANGE_OF_SUBJECT:
-            return "" if attempt.subject == self.subject_digest(sources) else " before its part changed"
-        if attempt.product != sources.product_digest(self.reads):
-            return " on other product code"
-        return "" if attempt.tests == self.digest(sources) else " with other tests"
+    paths: str = ""
+    """The files of the part that the step tests, and those of its tests. A star matches slashes too."""
 
     def fits_beside(self, running: list["Step"]) -> bool:
         places = [step.places for step in (self, *running)]
@@ -96,10 +54,10 @@ class Step:
         """The steps with places start in their order, and so do those in the background."""
         return waiting.places != ALONE and (self.places == BACKGROUND) != (waiting.places == BACKGROUND)
 
-    def run(self, seed: int, checkout: Path, log: Path, class_times: Path, stop: threading.Event) -> Outcome:
-        """Runs the command to its end, or until the stop. Its JUnit tests write their times to class_times."""
-        command = self.command(seed)
-        environment = {**os.environ, "TEST_TIMES_FILE": str(class_times)}
+    def run(self, attempt: Attempt, checkout: Path, log: Path, stop: threading.Event) -> Attempt:
+        """Runs the command to its end or until the stop, and returns the attempt with its result."""
+        command = self.command(attempt.seed)
+        environment = {**os.environ, "TEST_TIMES_FILE": str(log.with_suffix(".times"))}
         with log.open("w") as output:
             print("$", *command, file=output, flush=True)
             command = [*LOW_PRIORITY, *command] if self.places == BACKGROUND else command
@@ -107,27 +65,26 @@ class Step:
                 command, cwd=checkout, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
                 start_new_session=True)
         try:
-            outcome = self.await_end(process, stop)
+            outcome = self.await_end(attempt, process, stop)
         finally:
             end_group(process)
-        if not self.counts_tests or outcome.result in (TIMED_OUT, INTERRUPTED):
+        if not self.counts_tests or outcome.result in (TIMED_OUT, UNFINISHED):
             return outcome
         modules = TESTS_OF_MODULE.findall(log.read_text(errors="replace"))
-        tests, skipped = (sum(int(module[column]) for module in modules) for column in (0, 1))
-        if tests == skipped:
-            return replace(outcome, result=FAILED, note="no test has run")
-        return replace(outcome, note=f"tests: {tests}" + (f", skipped: {skipped}" if skipped else ""))
+        tests, failures, errors, skipped = (sum(int(module[column]) for module in modules) for column in range(4))
+        outcome = replace(outcome, passed_tests=tests - failures - errors - skipped, failed_tests=failures + errors, skipped_tests=skipped)
+        return replace(outcome, result=FAILED, note="no test has run") if tests == skipped else outcome
 
-    def await_end(self, process: subprocess.Popen[bytes], stop: threading.Event) -> Outcome:
+    def await_end(self, attempt: Attempt, process: subprocess.Popen[bytes], stop: threading.Event) -> Attempt:
         deadline_s = time.monotonic() + self.limit_s
         while not stop.wait(POLL_S):
             has_ended, status, usage = os.wait4(process.pid, os.WNOHANG)
             if has_ended:
                 process.returncode = os.waitstatus_to_exitcode(status)
-                return Outcome(PASSED if process.returncode == 0 else FAILED, round(usage.ru_utime + usage.ru_stime))
+                return replace(attempt, result=FAILED if status else PASSED, cpu_seconds=round(usage.ru_utime + usage.ru_stime))
             if time.monotonic() > deadline_s:
-                return Outcome(TIMED_OUT)
-        return Outcome(INTERRUPTED)
+                return replace(attempt, result=TIMED_OUT)
+        return replace(attempt, result=UNFINISHED)
 
 
 def end_group(process: subprocess.Popen[bytes]) -> None:

@@ -8,6 +8,8 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
 
+from checkout import Checkout
+
 TEST_SOURCES = "/src/test/java/"
 METHOD_NAME = re.compile(r"(?m)^ +(?:[\w.]+(?:<.*>)? )+(\w+)\(")
 TEST_ANNOTATION = re.compile(r"(?m)^ +@(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b")
@@ -68,9 +70,9 @@ class JavaClass:
         return any(fnmatchcase(self.name, f"*.{pattern}Test") for pattern in patterns.split())
 
 
-class Suite:
+class Suite(Checkout):
     def __init__(self, checkout: Path) -> None:
-        self.checkout = checkout
+        super().__init__(checkout)
         classes: dict[str, JavaClass] = {}
         for path in sorted(self.files(f"*{TEST_SOURCES}*.java")):
             if (checkout / path).exists():
@@ -80,9 +82,6 @@ class Suite:
         self.classes = [replace(java, inherited=inherited_text(java, by_name)) for java in classes.values()]
         self.tests = [one for one in self.classes if one.is_test()]
 
-    def git(self, *arguments: str) -> list[str]:
-        return subprocess.run(["git", *arguments], cwd=self.checkout, check=True, capture_output=True, text=True).stdout.splitlines()
-
     def promised(self) -> list[str]:
         """Returns the classes and methods that are marked as the test of a guarantee."""
         return sorted({name for test in self.tests for name in test.guarantee_tests()})
@@ -90,17 +89,6 @@ class Suite:
     def simulations(self) -> dict[str, JavaClass]:
         found = (test for test in self.tests if test.is_seeded() and test.matches("*Simulation"))
         return {test.simple_name.removesuffix("SimulationTest"): test for test in found}
-
-    def files(self, *paths: str) -> set[str]:
-        return set(self.git("ls-files", "--cached", "--others", "--exclude-standard", "--", *paths))
-
-    def changed_since(self, release: str, *paths: str) -> set[str]:
-        """Returns the files that differ from a release's. These are all files if the clone lacks the release."""
-        try:
-            changed = self.git("diff", "--name-only", release, "--", *paths)
-        except subprocess.CalledProcessError:
-            return self.files(*paths)
-        return {*changed, *self.git("ls-files", "--others", "--exclude-standard", "--", *paths)}
 
     def untried_on_kafka(self, release: str, *paths: str) -> set[str]:
         """Returns the files that differ from a release's. These are all files if the release had another Kafka."""

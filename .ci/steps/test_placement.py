@@ -8,7 +8,7 @@ import ci
 import plan
 from junit import CHECKOUT
 from placement import DEEP_ONLY, LARGER_IN_LONG, MATRIX_MODULES, tiers_of
-from step import Due, Step
+from step import Step
 from suite import TEST_ANNOTATION, JavaClass, Suite
 
 SUITE = Suite(CHECKOUT)
@@ -20,7 +20,7 @@ def arguments(steps: list[Step]) -> set[str]:
     return {word for step in steps for word in step.command(1)}
 
 
-IN_CI = arguments([step for step in ci.steps(SUITE) if step.due is Due.ALWAYS])
+IN_CI = arguments(ci.command(SUITE).steps)
 IN_LONG = arguments([step for step in plan.steps() if not step.name.startswith(("kafka/", "laptops/"))])
 
 

@@ -1,13 +1,10 @@
 """Tests the runner with stand-in steps."""
 
-import json
 import os
-import re
 import signal
 from pathlib import Path
 
 from runner import next_to_start
-from sources import Sources
 from stand_ins import HANG, WithStandIns
 from step import ALONE, BACKGROUND, Step
 
@@ -17,25 +14,21 @@ class Runner(WithStandIns):
         self.assertEqual(self.long("--list"), (0, []))
         self.assertRegex(self.output, "one/a +not run")
         self.assertEqual(self.long("one"), (0, ["build", "one/a", "one/b"]))
-        self.assertEqual(self.long(), (0, ["two/c"]))
-        self.assertRegex(self.output, f"two/c +passed +[0-9a-f]{{9}} +{self.seeds['two/c']} +0:\\d\\d\n3 of 3 steps")
+        self.assertEqual(self.long(), (0, ["build", "two/c"]))
+        self.assertRegex(self.output, f"two/c +passed +[0-9a-f]{{9}} +{self.seeds['two/c']} +0:\\d\\d +0:\\d\\d\n3 of 3 steps")
         self.assertEqual(self.long(), (0, []))
 
     def test_a_named_step_runs_again_with_a_fresh_or_given_seed(self) -> None:
         self.long()
         first = self.seeds["one/b"]
-        self.assertEqual(self.long("one/b"), (0, ["one/b"]))
+        self.assertEqual(self.long("one/b"), (0, ["build", "one/b"]))
         self.assertNotEqual(self.seeds["one/b"], first)
-        self.long("one/b", "--seed", "7")
+        self.long("one/b", "--seed", "7", "--no-build")
         self.assertEqual(self.seeds, {"one/b": "7"})
 
     def test_an_unknown_name_is_refused(self) -> None:
         self.assertEqual(self.long("one/a", "on"), (2, []))
         self.assertIn("no step or group 'on'", self.output)
-
-    def test_a_file_is_refused_as_the_folder_of_results(self) -> None:
-        self.assertEqual(self.long("--results", "source"), (2, []))
-        self.assertIn("--results needs a folder", self.output)
 
     def test_a_failure_stops_no_other_step_and_keeps_its_seed(self) -> None:
         self.script("one/a", "echo the cause; exit 3")
@@ -43,9 +36,9 @@ class Runner(WithStandIns):
         self.assertRegex(self.output, "(?s)\nthe cause\n.*one/a +failed")
         failed = self.seeds["one/a"]
         self.script("one/a", "")
-        self.assertEqual(self.long()[0], 0)
+        self.assertEqual(self.long("--no-build")[0], 0)
         self.assertEqual(self.seeds, {"one/a": failed})
-        self.assertRegex(self.output, "one/a +passed .* earlier failures on the same sources: 1")
+        self.assertRegex(self.output, "one/a +passed .* earlier failures on this commit: 1")
 
     def test_a_failure_is_shown_even_if_much_output_follows_it(self) -> None:
         self.script("two/c", "seq 100; echo '[ERROR] a.BTest'; echo the cause; seq 200; exit 1")
@@ -57,128 +50,38 @@ class Runner(WithStandIns):
         self.assertEqual(self.long(), (1, ["build"]))
         self.assertEqual(self.long(), (1, ["build"]))
 
-    def test_passes_on_other_product_code_are_marked_and_repeated_last(self) -> None:
-        self.script("one/b", "exit 1")
-        self.long("one")
-        self.script("one/b", "")
+    def test_a_pass_on_another_commit_does_not_count(self) -> None:
+        self.long("two")
         self.commit("second")
         self.long("--list")
-        self.assertRegex(self.output, "(?s)one/a +passed on other product code.*0 of 3")
-        self.assertEqual(self.long(), (0, ["build", "two/c", "one/b", "one/a"]))
+        self.assertRegex(self.output, "two/c +passed earlier.*\n0 of 3")
+        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
 
-    def test_a_changed_test_repeats_only_its_step_and_a_page_repeats_none(self) -> None:
-        self.long()
-        self.commit("a page", "README.md")
-        self.assertEqual(self.long(), (0, []))
-        self.commit("a test", "bench/b")
-        self.long("--list")
-        self.assertRegex(self.output, "(?s)one/b +passed with other tests.*2 of 3")
-        self.assertEqual(self.long(), (0, ["build", "one/b"]))
+    def test_passes_since_the_candidate_count(self) -> None:
+        for step in ("one/a", "one/b", "two/c"):
+            self.long(step)
+            self.commit(f"after {step}")
+        self.assertEqual(self.long("--candidate", "HEAD~2"), (0, ["build", "one/a"]))
+        self.assertEqual(self.long("--candidate", "unknown"), (2, []))
 
-    def test_saved_results_count_in_a_clone_until_the_product_changes(self) -> None:
-        self.script("one/b", "exit 1")
-        self.long("one")
-        failed = self.seeds["one/b"]
-        self.assertEqual(self.long("two", "--save"), (0, []))
-        self.assertEqual(self.long("two"), (0, ["two/c"]))
-        self.commit("a page", "README.md")
-        self.git("clone", ".", "../second")
-        self.checkout = self.folder / "second"
-        self.script("one/b", "")
-        self.assertEqual(self.long(), (0, ["build", "two/c", "one/b"]))
-        self.assertEqual(self.seeds["one/b"], failed)
-        self.long("--save")
-        self.assertRegex(self.output, "(?s)earlier failures on the same sources: 1\n.*3 of 3")
-        self.commit("second")
-        self.long("--save")
-        self.assertIn("0 of 3", self.output)
-        self.assertEqual((self.checkout / ".ci/saved/results.jsonl").read_text(), "")
-
-    def test_a_new_result_replaces_one_from_a_clock_that_is_ahead(self) -> None:
-        self.long("two")
-        self.save_and_forget()
-        self.saved.write_text(re.sub(r'"begun": "\d{4}', '"begun": "2999', self.saved.read_text()))
-        self.script("two/c", "exit 1")
-        self.assertEqual(self.long("two/c"), (1, ["two/c"]))
-        self.script("two/c", "")
-        self.assertEqual(self.long("two"), (0, ["two/c"]))
-
-    def test_saving_keeps_both_sides_of_a_merge_conflict(self) -> None:
-        self.long("one")
-        self.save_and_forget()
-        ours, theirs = self.saved.read_text().splitlines()
-        self.saved.write_text(f"<<<<<<< HEAD\n{ours}\n||||||| base\n=======\n{theirs}\n>>>>>>> other\n\n", newline="\r\n")
-        self.assertEqual(self.long("--save"), (0, []))
-        self.assertEqual(self.saved.read_text().splitlines(), [ours, theirs])
-
-    def test_a_damaged_result_is_refused_with_its_file(self) -> None:
-        self.long("two")
-        self.save_and_forget()
-        line = self.saved.read_bytes()
-        for damaged in (line[:30], b"[]", b"\xff", line.replace(b"note", b"other"), line.replace(b'"begun": "', b'"begun": "x'),
-                        re.sub(rb'"seconds": \d+', b'"seconds": null', line)):
-            self.saved.write_bytes(line + damaged)
-            self.assertEqual(self.long("--save"), (1, []))
-            self.assertRegex(self.output, r"^line 2 of \S+/results.jsonl is no result.*\n$")
-            self.assertEqual(self.saved.read_bytes(), line + damaged)
-
-    def test_saving_is_refused_while_the_product_has_uncommitted_changes(self) -> None:
-        self.long("two")
-        self.save_and_forget()
-        (self.checkout / "notes.txt").touch()
-        self.assertEqual(self.long("--save"), (2, []))
-        self.assertIn("uncommitted changes, such as notes.txt", self.output)
-        self.assertIn("two/c", self.saved.read_text())
-
-    def test_saving_keeps_the_steps_that_only_another_clone_has(self) -> None:
-        self.long("two")
-        self.save_and_forget()
-        (self.folder / "special").touch()
-        self.long("--save")
-        self.assertIn("two/c", self.saved.read_text())
-
-    def test_the_saved_seed_of_a_failure_outlasts_a_change_of_the_product(self) -> None:
-        self.script("two/c", "exit 1")
-        self.long("two")
-        failed = self.seeds["two/c"]
-        self.commit("a mend")
-        self.save_and_forget()
-        self.long("two")
-        self.assertEqual(self.seeds["two/c"], failed)
-
-    def test_a_folder_of_results_is_refused_among_the_sources_or_below_a_file(self) -> None:
-        for folder in ("results", ".", "target/../results", "../ran/results"):
-            self.assertEqual(self.long("--results", folder), (2, []))
-            self.assertIn("--results needs a folder", self.output)
-        self.assertEqual(self.long("two", "--results", "target/results")[0], 0)
-
-    def test_a_run_fails_if_a_test_is_added_during_its_last_step(self) -> None:
-        self.script("two/c", "mkdir bench; touch bench/new")
-        self.assertEqual(self.long("two"), (1, ["build", "two/c"]))
-        self.assertIn("the sources have changed", self.output)
-        self.assertEqual(self.long("two"), (0, []))
-
-    def test_a_step_does_not_count_if_its_sources_were_changed_and_put_back(self) -> None:
-        self.commit("a test", "bench/c")
-        for file in ("source", "bench/c"):
-            self.script("two/c", f"echo edited > {file}; git checkout {file}")
-            self.assertEqual(self.long("two"), (1, ["build", "two/c"]))
-            self.long("--list")
-            self.assertIn("0 of 3", self.output)
-
-    def test_a_page_may_change_during_a_run(self) -> None:
-        self.script("one/a", "echo edited > README.md")
-        self.assertEqual(self.long(), (0, ["build", "one/a", "one/b", "two/c"]))
-
-    def test_the_output_of_a_run_and_the_files_of_an_editor_are_no_sources(self) -> None:
-        self.script("one/a", "touch nohup.out long.log .README.md.swp")
-        self.assertEqual(self.long("one"), (0, ["build", "one/a", "one/b"]))
-
-    def test_the_mode_of_an_uncommitted_file_counts(self) -> None:
+    def test_a_pass_with_uncommitted_changes_counts_only_for_its_run(self) -> None:
         (self.checkout / "source").write_text("second")
-        before = Sources(self.checkout).part_digests
-        (self.checkout / "source").chmod(0o755)
-        self.assertNotEqual(Sources(self.checkout).part_digests, before)
+        for _ in range(2):
+            self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
+        self.git("stash")
+        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
+
+    def test_a_step_during_which_a_file_changes_does_not_count_for_the_commit(self) -> None:
+        self.script("two/c", "echo edited > source")
+        self.long("two")
+        self.git("stash")
+        self.long("--list")
+        self.assertIn("0 of 3", self.output)
+
+    def test_a_damaged_result_is_no_pass(self) -> None:
+        self.long("two")
+        (self.checkout / ".ci/results/two/c/1.json").write_text('{"result": "passed"}')
+        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
 
     def test_the_build_is_deleted_only_after_a_resource_is_gone(self) -> None:
         self.commit("a module", "module/pom.xml")
@@ -193,86 +96,32 @@ class Runner(WithStandIns):
         self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
         self.assertFalse(copy.exists())
 
-    def test_results_without_digests_count_for_no_sources(self) -> None:
-        folder = self.checkout / ".ci/results/two/c"
-        folder.mkdir(parents=True)
-        for begun, result in (("1", "failed"), ("2", "passed")):
-            attempt = {"step": "two/c", "begun": f"2026010{begun}T000000.000000Z", "sources": begun, "seed": 1, "result": result}
-            (folder / f"{begun}.json").write_text(json.dumps(attempt))
-        self.long("--list")
-        self.assertRegex(self.output, "two/c +passed on other product code .* 0:00\n0 of 3")
-
-    def test_a_pass_with_uncommitted_changes_does_not_count_for_their_commit(self) -> None:
-        (self.checkout / "source").write_text("second")
-        self.long("two")
-        self.commit("second")
-        self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
-
-    def test_a_step_with_another_command_or_fixed_seed_has_other_tests(self) -> None:
-        def step(program: str, seed: int) -> Step:
-            return Step("a", lambda first: [program, str(first)], seed=seed)
-
-        sources = Sources(self.checkout)
-        self.assertEqual(len({one.digest(sources) for one in (step("x", 1), step("x", 1), step("x", 2), step("y", 1))}), 3)
-
-    def test_a_changed_tree_is_told_from_its_commit(self) -> None:
-        self.long("one/a")
-        for name in ("source", "untracked"):
-            (self.checkout / name).write_text("changed")
-            self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
-            self.assertRegex(self.output, "(?s)one/a +passed on other product code.*two/c +passed +\\w+[+]")
-        self.git("stash", "--include-untracked")
-        self.long("--list")
-        self.assertRegex(self.output, "(?s)two/c +passed on other product code.*1 of 3")
-
-    def test_a_step_during_which_the_tree_changes_does_not_count(self) -> None:
-        self.script("two/c", "echo edited > source")
-        self.assertEqual(self.long("two")[0], 1)
-        self.git("stash")
-        self.long("--list")
-        self.assertIn("0 of 3", self.output)
-
-    def test_steps_that_were_planned_for_one_commit_do_not_pass_for_the_next(self) -> None:
-        self.script("one/a", "echo 2 > source; git -c user.name=test -c user.email=test@example.com commit -am second")
-        self.assertEqual(self.long(), (1, ["build", "one/a"]))
-        self.assertRegex(self.output, "(?s)the sources have changed.*0 of 3")
-
-    def test_the_build_is_repeated_after_a_visit_to_other_sources(self) -> None:
-        self.long("one")
-        self.commit("second")
-        self.git("checkout", "HEAD~")
-        self.assertEqual(self.long(), (0, ["build", "two/c"]))
-
     def test_a_signal_ends_the_step_with_its_processes(self) -> None:
         process, sleeper = self.start_hanging("one/b")
         process.terminate()
-        self.assertRegex(process.communicate()[0], "(?s)one/b +interrupted.*two/c +not run")
+        self.assertRegex(process.communicate()[0], "(?s)one/b +unfinished.*two/c +not run")
         self.assertEqual(process.returncode, 130)
         state = Path(f"/proc/{sleeper}/cmdline")
         self.assertFalse(state.exists() and state.read_bytes())
-        self.assertEqual(self.long(), (0, ["one/b", "two/c"]))
+        self.assertEqual(self.long(), (0, ["build", "one/b", "two/c"]))
 
     def test_the_children_of_an_interrupted_step_get_time_to_clean_up(self) -> None:
         self.script("one/a", "(trap 'sleep 0.3; touch ../cleaned; exit' TERM; kill $PPID; while :; do sleep 0.02; done) & wait")
         self.assertEqual(self.long("one/a")[0], 130)
         self.assertTrue((self.folder / "cleaned").exists())
 
-    def test_a_killed_run_leaves_its_step_as_interrupted(self) -> None:
+    def test_a_killed_run_leaves_its_step_as_unfinished(self) -> None:
         process, sleeper = self.start_hanging("one/b")
         process.kill()
         process.wait()
         os.kill(sleeper, signal.SIGKILL)
         self.long("--list")
-        self.assertRegex(self.output, "one/b +interrupted")
-        self.assertEqual(self.long(), (0, ["one/b", "two/c"]))
+        self.assertRegex(self.output, "one/b +unfinished")
+        self.assertEqual(self.long(), (0, ["build", "one/b", "two/c"]))
 
-    def test_a_second_run_needs_a_second_checkout_and_takes_the_other_steps(self) -> None:
-        self.start_hanging("one/b", "--results", "../results")
+    def test_a_second_run_in_the_same_checkout_is_refused(self) -> None:
+        self.start_hanging("one/b")
         self.assertEqual(self.long("two"), (1, []))
-        self.git("clone", ".", "../second")
-        self.checkout = self.folder / "second"
-        self.assertEqual(self.long("--results", "../results"), (1, ["build", "two/c"]))
-        self.assertRegex(self.output, "one/b +running")
 
     def test_a_step_fails_without_tests_or_past_its_limit(self) -> None:
         (self.folder / "special").touch()
@@ -293,7 +142,7 @@ class Runner(WithStandIns):
         self.assertEqual(self.long()[0], 0)
         self.assertEqual((self.folder / "j.done").read_text(), "19\n")
         self.assertEqual(self.seeds["j"], "5")
-        self.long("j", "--seed", "7")
+        self.long("j", "--seed", "7", "--no-build")
         self.assertEqual(self.seeds, {"j": "7"})
 
     def test_a_step_waits_for_its_places_and_its_turn(self) -> None:
@@ -310,3 +159,52 @@ class Runner(WithStandIns):
         ):
             step = next_to_start(steps(waiting), steps(running))
             self.assertEqual(step.places if step else None, expected, (running, waiting))
+
+
+class AfterEachChange(WithStandIns):
+    """Tests a command like .ci/run."""
+
+    USUAL = {"quick/n", "scripts/o", "smoke/p"}
+
+    def setUp(self) -> None:
+        super().setUp()
+        (self.folder / "short").touch()
+        self.script("smoke/p", "echo Tests run: 9, Failures: 0, Errors: 0, Skipped: 2")
+
+    def ran(self, *arguments: str) -> tuple[int, set[str]]:
+        status, steps = self.long(*arguments)
+        return status, set(steps)
+
+    def test_each_run_has_all_usual_steps_and_no_part(self) -> None:
+        for _ in range(2):
+            self.assertEqual(self.ran(), (0, self.USUAL))
+
+    def test_a_named_part_gets_a_build_without_checks(self) -> None:
+        self.assertEqual(self.ran("parts/l"), (0, {"build", "parts/l"}))
+
+    def test_a_part_runs_if_its_paths_differ_from_the_given_commit(self) -> None:
+        self.commit("a page", "console/pages/index")
+        self.assertEqual(self.ran("--since", "HEAD"), (0, self.USUAL))
+        self.assertEqual(self.ran("--since", "HEAD~"), (0, self.USUAL | {"parts/m"}))
+
+    def test_all_parts_run_if_the_clone_lacks_the_given_commit(self) -> None:
+        self.commit("a page", "console/index")
+        self.commit("a template", "chart/pod")
+        self.assertEqual(self.ran("--since", "0" * 40), (0, self.USUAL | {"parts/l", "parts/m"}))
+
+    def test_a_run_ends_with_its_slowest_classes_its_time_and_its_counts(self) -> None:
+        self.script("quick/n", r"printf 'a.FastTest 1 1\na.SlowTest 20 3\n' > $TEST_TIMES_FILE")
+        self.long()
+        self.assertRegex(self.output, "20.0 s, cpu +3.0 s  a.SlowTest in quick/n\n.*a.FastTest")
+        self.assertRegex(self.output, r"\nthis run took \d+:\d\d\n9 passed, 0 failed, 2 skipped\n$")
+
+    def test_failed_tests_are_counted(self) -> None:
+        self.script("smoke/p", "echo Tests run: 9, Failures: 1, Errors: 2, Skipped: 0; exit 1")
+        self.assertEqual(self.long()[0], 1)
+        self.assertRegex(self.output, "\n8 passed, 3 failed, 0 skipped\n$")
+
+    def test_a_failed_check_of_the_build_stops_the_run_and_counts_as_a_failure(self) -> None:
+        self.long()
+        self.script("scripts/o", "exit 1")
+        self.assertEqual(self.ran(), (1, {"quick/n", "scripts/o"}))
+        self.assertRegex(self.output, "\n1 passed, 1 failed, 0 skipped\n$")

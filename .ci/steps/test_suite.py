@@ -1,23 +1,17 @@
 """Tests which classes are due on Kafka, in a repository of its own."""
 
-import subprocess
-import tempfile
-import unittest
-from pathlib import Path
-
+from stand_ins import WithStandIns
 from suite import Suite
 
 CLASSES = {"SelectedTargets": "", "Load": "", "Base": "SelectedTargets", "ATest": "Base", "BTest": "Base Load", "OwnTest": "Load"}
 
 
-class Changes(unittest.TestCase):
+class Changes(WithStandIns):
     def setUp(self) -> None:
-        self.checkout = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (self.checkout / "pom.xml").write_text("<kafka.version>1</kafka.version>\n")
+        super().setUp()
         for name, text in CLASSES.items():
             self.write(name, text)
-        script = "git init && git add . && git -c user.name=test -c user.email=test@example.com commit -m release"
-        subprocess.run(["sh", "-c", script], cwd=self.checkout, check=True, capture_output=True)
+        self.commit("<kafka.version>1</kafka.version>\n", "pom.xml")
 
     def write(self, name: str, text: str, module: str = "compat-tests") -> None:
         file = self.checkout / module / f"src/test/java/io/{name}.java"

@@ -43,4 +43,6 @@ jobs:
       - name: Give the checkout to root, for Git and for tests in user namespaces
         run: chown -R root:root .
       - run: .ci/install maven
-      - run: .ci/run
+      - run: .ci/run --since "$BASE"
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

@@ -18,8 +18,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Measures each test class, for the budget of {@code .ci/run}. JUnit loads this listener by itself. The listener does
- * nothing unless the environment variable {@code TEST_TIMES_FILE} names a file, and needs Linux.
+ * Measures each test class, so that {@code .ci/run} can print the slowest. JUnit loads this listener by itself. The
+ * listener does nothing unless the environment variable {@code TEST_TIMES_FILE} names a file, and needs Linux.
  *
  * <p>The file gets a line for each class, with its wall time and its CPU time in seconds, such as {@code
  * io.ottla.storage.log.RetentionTest 0.41 0.38}. The CPU time includes the processes that the class has started.

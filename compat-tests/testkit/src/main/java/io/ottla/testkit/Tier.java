@@ -2,7 +2,7 @@ package io.ottla.testkit;
 
 import java.util.Locale;
 
-/** The tiers of tests, which CONTRIBUTING.md describes. */
+/** The tiers of tests, which docs/internals/tests.md describes. */
 public enum Tier {
     QUICK,
     FULL,
