@@ -138,7 +138,7 @@
     <error.prone.arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ReferenceEquality:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF ${static.analysis.exceptions}</error.prone.arg>
     <static.analysis.exceptions/>
 
-    <!-- The quick tier of tests. The profiles below select the others, and CONTRIBUTING.md describes them. -->
+    <!-- The quick tier of tests. The profiles below select the others, and docs/internals/tests.md describes them. -->
     <ottla.tier>quick</ottla.tier>
     <tier.tags>!full &amp; !long</tier.tags>
     <!-- The tags for compat-tests, where a test without a tag belongs to the full tier. -->
@@ -687,6 +687,15 @@
             <systemPropertyVariables>
               <ottla.tier>${ottla.tier}</ottla.tier>
             </systemPropertyVariables>
+            <properties>
+              <!-- A failed test keeps its folders, with the logs of its brokers, and names them. -->
+              <configurationParameters>
+                junit.jupiter.extensions.autodetection.enabled=true
+                junit.jupiter.extensions.autodetection.include=io.ottla.testkit.TestFolders
+                junit.jupiter.tempdir.factory.default=io.ottla.testkit.TestFolders
+                junit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
+              </configurationParameters>
+            </properties>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>

@@ -12,11 +12,7 @@ JUNIT = [sys.executable, "-B", ".ci/steps/junit.py"]
 LINT_JAVA = [sys.executable, "-B", ".ci/steps/lint_java.py"]
 
 # The options of JUnit tests in real time.
-OPTIONS = [
-    "-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla",
-    # A test that fails leaves the logs and the data of its brokers in the temporary folder.
-    "-Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS",
-]
+OPTIONS = ["-XX:TieredStopAtLevel=1", "-Dottla.cheap.starts=true", "-Dcompat.targets=ottla"]
 
 
 def building(name: str, goal: str, *options: str, before: str = "true") -> Step:

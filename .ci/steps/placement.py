@@ -4,7 +4,7 @@
     quick tier                                      .ci/run, by 'mvn verify'
     full tier, inside one JVM                       .ci/run, unless MOVED_TO_LONG has the class
     full tier, with real processes                  .ci/long, unless SMOKE_TESTS has the class
-    full tier of the demo and the JUnit modules     .ci/long, and .ci/run after a change to that part
+    full tier of the demo and the JUnit modules     .ci/long, and .ci/run on request
     tag "long", and all seeds                       .ci/long, unless DEEP_ONLY has the test
 
 Classes are named by the ends of their full names without "Test", such as "cluster.Mixed*".
@@ -32,10 +32,10 @@ SMOKE_TESTS = """
     transactions.ConsumeTransformProduce transactions.Deduplication transactions.Fencing transactions.Isolation
     transactions.*Protocol
     distribution.Launcher distribution.Licenses distribution.ServerStart tools.TopicCommand tools.OfferedApis
-    plugins.PackagedPlugins compat.matrix.* mix.Model process.FreePorts
+    plugins.PackagedPlugins compat.matrix.* mix.Model process.FreePorts compat.KeptLogs
 """
 
-# The classes inside one JVM for which the budget of .ci/run has no room.
+# The classes inside one JVM for which the 20 minutes of .ci/run have no room.
 MOVED_TO_LONG = """
     net.TlsConnection tls.TlsStores tls.BoringSsl tls.CertificateRoles cluster.SaslCluster
     oauth.TokenEndpoint oauth.JwtKeySource oauth.HttpsEndpoint

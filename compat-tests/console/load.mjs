@@ -1,6 +1,7 @@
 // Starts a broker with a console, and gives the console something to show.
 
 import { execFile, spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -40,6 +41,12 @@ export async function startBroker (options = []) {
   const data = await mkdtemp(join(tmpdir(), 'ottla-console-'))
   const broker = { bootstrap: 'localhost:0', console: 'http://localhost:0', output: '' }
   let ended
+  process.once('exit', code => {
+    if (code !== 0) {
+      writeFileSync(`${data}.log`, broker.output)
+      console.error(`the log of the broker at ${broker.bootstrap} is kept in ${data}.log`)
+    }
+  })
 
   broker.start = async (more = []) => {
     const settings = ['--data', data, '--listen', broker.bootstrap, '--set', `ottla.console.listener=${new URL(broker.console).host}`]

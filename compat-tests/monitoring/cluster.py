@@ -116,7 +116,7 @@ class TieredBroker:
         }
         self.process = subprocess.Popen(
             [OTTLA, "start", *(word for key, value in settings.items() for word in ("--set", f"{key}={value}"))],
-            stdout=subprocess.DEVNULL,
+            stdout=(folder / "tiered.log").open("w"),
         )
 
     def _post(self, path, body):

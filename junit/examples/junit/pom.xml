@@ -67,8 +67,10 @@
         <configuration>
           <systemPropertyVariables>
             <example.name>ottla-junit: OrderTotals</example.name>
-            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
+          <properties>
+            <configurationParameters>junit.jupiter.extensions.autodetection.enabled=true</configurationParameters>
+          </properties>
         </configuration>
       </plugin>
     </plugins>

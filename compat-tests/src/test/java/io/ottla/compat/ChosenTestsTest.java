@@ -6,6 +6,7 @@ import io.ottla.testkit.ChosenTests;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class ChosenTestsTest {
     private final StringWriter output = new StringWriter();
 
     private boolean run(String... choices) {
-        return ChosenTests.run(List.of(choices), new PrintWriter(output));
+        return ChosenTests.run(List.of(choices), Map.of(), new PrintWriter(output));
     }
 
     @Test

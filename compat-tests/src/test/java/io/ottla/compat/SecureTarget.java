@@ -8,6 +8,7 @@ import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.FreePorts;
+import io.ottla.testkit.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,10 +79,10 @@ public final class SecureTarget implements AutoCloseable {
         this.token = token;
     }
 
-    /** Starts a broker in a temporary folder, which {@link #close} deletes. */
+    /** Starts a broker in a temporary folder, which stays if a test fails. */
     public static SecureTarget start(TargetKind kind) {
         try {
-            Path folder = Files.createTempDirectory("ottla-secure");
+            Path folder = TestFolders.forFixture("ottla-secure");
             Path certificates = makeCertificates(folder.resolve("certificates"));
             List<Integer> free = FreePorts.pick(3);
             Map<String, Integer> ports = Map.of("TLS", free.get(0), "MUTUAL", free.get(1), LOGIN, free.get(2));
@@ -257,6 +258,5 @@ public final class SecureTarget implements AutoCloseable {
     @Override
     public void close() {
         target.close();
-        TemporaryFolder.delete(target.settings().workFolder());
     }
 }

@@ -3,9 +3,9 @@ package io.ottla.compat;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Gives test classes a running broker of each selected kind. Each broker is started at first use, and shared by all
- * classes.
+ * classes. JUnit closes the brokers when all tests have run.
  */
 final class SelectedTargets implements ArgumentsProvider {
     private static final ExtensionContext.Namespace NAMESPACE =
@@ -35,34 +35,23 @@ final class SelectedTargets implements ArgumentsProvider {
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
         ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
         return kinds().map(kind -> {
-            Target target = store.computeIfAbsent(kind, SelectedTargets::startShared, SharedTarget.class)
-                    .target();
+            Target target = store.computeIfAbsent(kind, SelectedTargets::startShared, Target.class);
             return Arguments.of(Named.of(kind.name().toLowerCase(Locale.ROOT), target));
         });
     }
 
-    private static SharedTarget startShared(TargetKind kind) {
+    private static Target startShared(TargetKind kind) {
         try {
-            Path folder =
-                    Files.createTempDirectory("ottla-compat-" + kind.name().toLowerCase(Locale.ROOT));
+            Path folder = TestFolders.forFixture("ottla-compat-" + kind.name().toLowerCase(Locale.ROOT));
             Target target = kind.create(TargetSettings.in(folder)
                     .withQuickGroups()
                     .with("share.coordinator.state.topic.replication.factor", "1")
                     .with("share.coordinator.state.topic.min.isr", "1")
                     .with("share.coordinator.state.topic.num.partitions", "1"));
             target.start();
-            return new SharedTarget(target);
+            return target;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Closed by JUnit when all tests have run. */
-    private record SharedTarget(Target target) implements AutoCloseable {
-        @Override
-        public void close() {
-            target.close();
-            TemporaryFolder.delete(target.settings().workFolder());
         }
     }
 }

@@ -1,12 +1,11 @@
 package io.ottla.compat.cluster;
 
 import io.ottla.compat.OwnTarget;
-import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 /**
  * Gives test classes a cluster for each selected kind of controller, Kafka's or Ottla's. The first node is the controller
  * and a broker. The second node is a broker of Kafka. The third node is a broker of Ottla. A cluster is started at
- * first use, and shared by all classes.
+ * first use, and shared by all classes. JUnit closes the clusters when all tests have run.
  */
 final class MixedClusters implements ArgumentsProvider {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(MixedClusters.class);
@@ -36,15 +35,14 @@ final class MixedClusters implements ArgumentsProvider {
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
         ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
         return OwnTarget.kinds().map(controller -> {
-            ProcessCluster cluster = store.computeIfAbsent(controller, MixedClusters::start, Shared.class)
-                    .cluster();
+            ProcessCluster cluster = store.computeIfAbsent(controller, MixedClusters::start, ProcessCluster.class);
             return Arguments.of(Named.of("controller " + controller, cluster));
         });
     }
 
-    private static Shared start(TargetKind controller) {
+    private static ProcessCluster start(TargetKind controller) {
         try {
-            Path folder = Files.createTempDirectory("ottla-mixed");
+            Path folder = TestFolders.forFixture("ottla-mixed");
             ProcessCluster cluster =
                     Clusters.growing(folder, controller, 1).set(SETTINGS).start();
             try {
@@ -54,18 +52,9 @@ final class MixedClusters implements ArgumentsProvider {
                 cluster.close();
                 throw e;
             }
-            return new Shared(cluster, folder);
+            return cluster;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Closed by JUnit when all tests have run. */
-    private record Shared(ProcessCluster cluster, Path folder) implements AutoCloseable {
-        @Override
-        public void close() {
-            cluster.close();
-            TemporaryFolder.delete(folder);
         }
     }
 }

@@ -1,14 +1,13 @@
 package io.ottla.compat.share;
 
 import io.ottla.compat.OwnTarget;
-import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,7 +23,7 @@ record QueueBroker(Target target, Admin admin) implements AutoCloseable {
 
     static QueueBroker start(TargetKind kind) {
         try {
-            Target target = kind.create(TargetSettings.in(Files.createTempDirectory("ottla-queues"))
+            Target target = kind.create(TargetSettings.in(TestFolders.forFixture("ottla-queues"))
                     .with("share.coordinator.state.topic.replication.factor", "1")
                     .with("share.coordinator.state.topic.min.isr", "1")
                     .with("share.coordinator.state.topic.num.partitions", "2")
@@ -47,7 +46,6 @@ record QueueBroker(Target target, Admin admin) implements AutoCloseable {
     public void close() {
         admin.close();
         target.close();
-        TemporaryFolder.delete(target.settings().workFolder());
     }
 
     /** Starts a broker of each selected kind at its first use. JUnit closes it when all tests have run. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -23,15 +24,17 @@ public final class ChosenTests {
     private ChosenTests() {}
 
     public static void main(String[] args) {
-        System.exit(run(List.of(args), new PrintWriter(System.out, true, UTF_8)) ? 0 : 1);
+        System.exit(run(List.of(args), TestFolders.JUNIT_PARAMETERS, new PrintWriter(System.out, true, UTF_8)) ? 0 : 1);
     }
 
     /** Returns true if nothing has failed. */
-    public static boolean run(List<String> choices, PrintWriter out) {
+    public static boolean run(List<String> choices, Map<String, String> junitParameters, PrintWriter out) {
         PostDiscoveryFilter filter =
                 test -> FilterResult.includedIf(namesOf(test).anyMatch(choices::contains)
                         && namesOf(test).noneMatch(name -> choices.contains("!" + name)));
-        var request = LauncherDiscoveryRequestBuilder.request().filters(filter);
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .configurationParameters(junitParameters)
+                .filters(filter);
         choices.stream()
                 .filter(choice -> !choice.startsWith("!"))
                 .map(choice -> choice.split("[#@]", 2)[0])

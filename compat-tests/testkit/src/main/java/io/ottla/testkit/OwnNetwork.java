@@ -88,6 +88,7 @@ public final class OwnNetwork {
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
+                                .configurationParameters(TestFolders.JUNIT_PARAMETERS)
                                 .selectors(DiscoverySelectors.selectClass(args[0]))
                                 .build(),
                         listener);
