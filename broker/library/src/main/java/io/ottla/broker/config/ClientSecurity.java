@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.LoginClasses;
@@ -34,6 +35,9 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
     /** Like {@link #read}, for the keys that the caller has read from the file. */
     public static ClientSecurity of(GivenKeys given, Path file) {
         try {
+            ForbiddenProvider.in(given.values()).stream().findFirst().ifPresent(provider -> {
+                throw SettingsException.about(provider.key(), provider.message());
+            });
             return SettingsReader.withoutVariables(
                     given.values(), System.getenv(), keys -> of(keys, TlsSettings.Use.FOR_CLIENTS));
         } catch (SettingsException e) {

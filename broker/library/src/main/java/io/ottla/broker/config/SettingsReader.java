@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.config.provider.ConfigProviders;
+import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.config.provider.ResolvedKeys;
 import io.ottla.broker.config.provider.WrongVariableException;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
@@ -89,6 +90,7 @@ final class SettingsReader {
         new ProtectingKeys(keys, listeners).check();
         KeysWithoutEffect.warning(keys.values().keySet(), values).ifPresent(keys.warnings()::add);
         KeysWithoutEffect.accessWarning(keys.values()).ifPresent(keys.warnings()::add);
+        ForbiddenProvider.refusalOfChange(keys.values()).ifPresent(keys.warnings()::add);
         new IdleKeys(keys, values, listeners).warn();
         KRaftSettings.lateHeartbeats(values).ifPresent(keys.warnings()::add);
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.text.Typos;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
@@ -45,6 +46,7 @@ public final class UnknownKeys {
         List<String> unexplained = new ArrayList<>(
                 given.keySet().stream().filter(key -> !isKnown(key)).sorted().toList());
         unexplained.removeAll(List.of(OttlaKeys.CREATE_TOPICS, OttlaKeys.CREATE_TOPICS_SEPARATOR));
+        ForbiddenProvider.in(given).forEach(provider -> unexplained.remove(provider.key()));
         if (unexplained.removeIf(StrayLines::isStandIn)) {
             warnings.add(strayLines(given, places));
         }

@@ -8,6 +8,7 @@ import io.ottla.broker.api.discovery.ApiVersionsHandler;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
@@ -23,8 +24,11 @@ final class ControllerHandlers {
 
     static HandlerTable table(
             Settings settings, Controller controller, InboundRequests quorum, MutationQuotas mutations, long process) {
-        ConfigOfThisBroker ownConfig =
-                new ConfigOfThisBroker(settings.node().nodeId(), settings.configs(), controller::image);
+        ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
+                settings.node().nodeId(),
+                settings.configs(),
+                controller::image,
+                changed -> ForbiddenProvider.refusalOfChange(changed.given()));
         List<ApiHandler<?, ?>> offered =
                 new ArrayList<>(Handlers.ofEveryNode(settings, controller, ownConfig, mutations));
         offered.addAll(QuorumHandlers.forMembers(quorum));

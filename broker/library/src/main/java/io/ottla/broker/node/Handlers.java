@@ -12,6 +12,7 @@ import io.ottla.broker.api.security.SecurityHandlers;
 import io.ottla.broker.api.topic.TopicHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.control.link.ControllerLink;
 import io.ottla.broker.coordinator.CoordinatorTopics;
@@ -67,7 +68,10 @@ final class Handlers {
         this.controller = controller;
         this.commands = commands;
         ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
-                settings.node().nodeId(), settings.configs(), controller::image, this::refusalOfTls);
+                settings.node().nodeId(),
+                settings.configs(),
+                controller::image,
+                changed -> ForbiddenProvider.refusalOfChange(changed.given()).or(() -> refusalOfTls(changed)));
         all.addAll(ofEveryNode(settings, controller, ownConfig, mutations));
         all.addAll(ConfigHandlers.ofBroker(controller, ownConfig));
     }

@@ -57,6 +57,7 @@ public final class ConfigProviders {
     }
 
     private ResolvedKeys resolved() {
+        List<ForbiddenProvider> forbidden = ForbiddenProvider.in(values);
         Map<String, ConfigProvider> providers = new LinkedHashMap<>();
         for (String part : values.getOrDefault(KEY, "").split(",", -1)) {
             String name = part.strip();
@@ -65,6 +66,8 @@ public final class ConfigProviders {
             }
         }
         values.replaceAll((key, text) -> text.contains("${") ? replaced(key, text, providers) : text);
+        // The check of dynamic changes looks for these keys.
+        forbidden.forEach(provider -> values.put(provider.key(), provider.className()));
         return new ResolvedKeys(values, variables);
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.security.sasl;
 
+import io.ottla.broker.security.hardening.HardeningProperty;
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.jaas.JaasText;
 import io.ottla.broker.security.jaas.LoginModule;
@@ -23,6 +24,7 @@ record MechanismModules(SaslMechanism mechanism, List<LoginModule> modules, Stri
     static MechanismModules ofKey(SaslMechanism mechanism, String key, String text) {
         try {
             LoginModule module = JaasText.module(text);
+            checkAllowed(module, key, key);
             // SCRAM takes only a name and a password from its module, so that of PLAIN serves as well.
             boolean fits = mechanism.scram().isPresent()
                     ? hasPassword(module)
@@ -39,6 +41,7 @@ record MechanismModules(SaslMechanism mechanism, List<LoginModule> modules, Stri
     static MechanismModules ofFile(SaslMechanism mechanism, LoginFile file) {
         String place = "the login file " + file.path();
         for (LoginModule module : file.modules()) {
+            checkAllowed(module, "", place);
             if (KNOWN.stream().noneMatch(module.className()::startsWith)) {
                 throw new WrongKeyException(
                         "",
@@ -48,6 +51,17 @@ record MechanismModules(SaslMechanism mechanism, List<LoginModule> modules, Stri
             }
         }
         return new MechanismModules(mechanism, file.modules(), place, file.gap());
+    }
+
+    private static void checkAllowed(LoginModule module, String key, String place) {
+        HardeningProperty.forbiddingLoginModule(module.className()).ifPresent(property -> {
+            // A text that lacks its class may begin with a secret.
+            boolean isClass = KNOWN.stream().anyMatch(module.className()::startsWith);
+            throw new WrongKeyException(
+                    key,
+                    place + " has " + (isClass ? "the login module " + module.className() : "a login module")
+                            + ", which the system property " + property.propertyName() + " forbids");
+        });
     }
 
     /** All modules with the mechanism's own class, as one. It has no options if there is no such module. */

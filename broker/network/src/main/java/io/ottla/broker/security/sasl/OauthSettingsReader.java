@@ -1,5 +1,6 @@
 package io.ottla.broker.security.sasl;
 
+import io.ottla.broker.security.hardening.HardeningProperty;
 import io.ottla.broker.security.oauth.AddressText;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.oauth.JwtRules;
@@ -37,9 +38,6 @@ final class OauthSettingsReader {
     private static final String VALIDATOR = "sasl.oauthbearer.jwt.validator.class";
     private static final String KEYS = "sasl.oauthbearer.jwks.endpoint.url";
     private static final String PREFIX = "sasl.oauthbearer.";
-
-    /** Kafka's list of the addresses that may be asked for keys and tokens. */
-    private static final String ALLOWED = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
     /** The beginnings of login options by which other software checks tokens, or which belong in the settings. */
     private static final List<String> OTHER_CHECKS = List.of(
@@ -134,9 +132,8 @@ final class OauthSettingsReader {
     /** Reads {@code text} as an https, http or file address. Error messages leave out a password in the address. */
     URI address(String key, String text) {
         String shown = AddressText.ofMalformed(text);
-        String allowed = System.getProperty(ALLOWED, "");
-        if (!allowed.isBlank() && !List.of(allowed.split("\\s*,\\s*")).contains(text)) {
-            throw sasl.wrongValue(key, shown, "the addresses in -D" + ALLOWED);
+        if (HardeningProperty.OAUTH_URLS.forbids(text)) {
+            throw sasl.wrongValue(key, shown, "the addresses in -D" + HardeningProperty.OAUTH_URLS.propertyName());
         }
         try {
             URI address = new URI(text);
