@@ -7,20 +7,23 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The deliberate differences between the answers of Ottla and Kafka. Each has a line in the file
- * {@code differential/meant.txt}: a pattern for the request, a pattern for a line of the answer, and the reason,
- * separated by tabs. Array indexes such as {@code [0]} are removed from the answer before it is matched.
+ * The deliberate differences between the responses of Ottla and Kafka. Each has a row in {@code differential/meant.txt},
+ * whose head describes the format.
  */
-record MeantDifferences(List<Meant> all) {
-    /** A deliberate difference. */
-    record Meant(Pattern request, Pattern line, String reason) {}
+public record MeantDifferences(List<Meant> all) {
+    /** @param effectsDiffer true if the two brokers are in different states after the request */
+    public record Meant(Pattern request, Pattern line, String reason, boolean effectsDiffer) {}
 
-    private static final int PARTS = 3;
+    private static final String EFFECTS_DIFFER = "effects differ";
 
-    static MeantDifferences read() {
+    /** An index follows the name of an array. A list of values follows an equals sign. */
+    private static final Pattern INDEX = Pattern.compile("(?<! = )\\[[^]]*]");
+
+    public static MeantDifferences read() {
         try (InputStream in = MeantDifferences.class.getResourceAsStream("/differential/meant.txt");
                 BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return new MeantDifferences(lines.lines()
@@ -34,17 +37,38 @@ record MeantDifferences(List<Meant> all) {
 
     private static Meant parse(String line) {
         String[] parts = line.split("\t", -1);
-        if (parts.length != PARTS) {
+        boolean effectsDiffer = parts.length == 4 && parts[3].equals(EFFECTS_DIFFER);
+        if (parts.length != 3 && !effectsDiffer) {
             throw new IllegalStateException(
                     "this line of meant.txt does not have a request, a line and a reason: " + line);
         }
-        return new Meant(Pattern.compile(parts[0]), Pattern.compile(parts[1]), parts[2]);
+        return new Meant(Pattern.compile(parts[0]), Pattern.compile(parts[1]), parts[2], effectsDiffer);
     }
 
-    boolean contain(String request, String line) {
-        String general = line.replaceAll("\\[\\d+]", "");
+    /** True if this line of a response may differ. */
+    public boolean contain(String request, String line) {
+        return find(request, line).isPresent();
+    }
+
+    /** Returns the lines of a response that may not differ. */
+    public List<String> unexplained(String request, List<String> lines) {
+        return lines.stream().filter(line -> !contain(request, line)).toList();
+    }
+
+    /**
+     * Returns the first row that matches all differing lines together.
+     *
+     * @param request the API and version, followed by the request's fields
+     */
+    public Optional<Meant> ofOutcome(String request, List<String> ofKafka, List<String> ofOttla) {
+        return find(request, "Kafka: " + String.join("; ", ofKafka) + " Ottla: " + String.join("; ", ofOttla));
+    }
+
+    private Optional<Meant> find(String request, String text) {
+        String general = INDEX.matcher(text).replaceAll("");
         return all.stream()
-                .anyMatch(meant -> meant.request().matcher(request).matches()
-                        && meant.line().matcher(general).matches());
+                .filter(meant -> meant.request().matcher(request).matches()
+                        && meant.line().matcher(general).matches())
+                .findFirst();
     }
 }
