@@ -7,7 +7,7 @@ import io.ottla.wire.record.metadata.AccessControlEntryRecord;
  * An access control entry. Types, patterns, operations and permissions have the protocol's numbers.
  *
  * @param principal such as {@code User:alice}; {@code User:*} is every client
- * @param host an address, or {@code *} for all
+ * @param host an address, a range such as {@code 10.0.0.0/8}, or {@code *} for all
  */
 public record Acl(
         byte resourceType,

@@ -1,7 +1,10 @@
 package io.ottla.controller.access;
 
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
@@ -9,11 +12,12 @@ import org.pcollections.TreePMap;
 /**
  * All ACLs of a cluster. Checks and changes are fast, even with many ACLs. Immutable.
  *
- * <p>A check looks up the ACLs whose principal is the client or {@code User:*}, and whose host is the client's address
- * or {@code *}.
+ * <p>A check looks up the ACLs whose principal is the client or {@code User:*}, and whose host is {@code *}, the
+ * client's address, or a range that contains this address.
  */
 public final class AclBook {
-    public static final AclBook EMPTY = new AclBook(TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+    public static final AclBook EMPTY =
+            new AclBook(TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), RangeIndex.EMPTY);
 
     private static final String EVERYBODY = "User:*";
 
@@ -26,15 +30,19 @@ public final class AclBook {
      */
     private final HashPMap<Byte, Patterns<Integer>> countsByKind;
 
+    private final RangeIndex ranges;
+
     private record Subject(byte kind, String principal, String host) {}
 
     private AclBook(
             TreePMap<Uuid, Acl> byId,
             HashPMap<Subject, Patterns<Grants>> bySubject,
-            HashPMap<Byte, Patterns<Integer>> countsByKind) {
+            HashPMap<Byte, Patterns<Integer>> countsByKind,
+            RangeIndex ranges) {
         this.byId = byId;
         this.bySubject = bySubject;
         this.countsByKind = countsByKind;
+        this.ranges = ranges;
     }
 
     /** A book of ACLs whose ids are unknown. */
@@ -74,7 +82,8 @@ public final class AclBook {
                 patterns.isEmpty() ? bySubject.minus(subject) : bySubject.plus(subject, patterns),
                 countsByKind.plus(
                         acl.resourceType(),
-                        counts.with(acl.isPrefixed(), acl.resourceName(), count == 0 ? null : count)));
+                        counts.with(acl.isPrefixed(), acl.resourceName(), count == 0 ? null : count)),
+                ranges.with(acl, more));
     }
 
     /** Tells if an ACL is there already, under any id. */
@@ -110,13 +119,25 @@ public final class AclBook {
         return hasAcl(kind.code(), name) ? Ruling.NO_ACL_ALLOWS : Ruling.NO_ACL;
     }
 
-    private static Subject[] subjects(Asker asker, ResourceKind kind) {
-        return new Subject[] {
+    private Subject[] subjects(Asker asker, ResourceKind kind) {
+        Subject[] withoutRanges = {
             new Subject(kind.code(), asker.principal(), asker.address()),
             new Subject(kind.code(), asker.principal(), Acl.WILDCARD),
             new Subject(kind.code(), EVERYBODY, asker.address()),
             new Subject(kind.code(), EVERYBODY, Acl.WILDCARD)
         };
+        if (ranges.isEmpty()) {
+            return withoutRanges;
+        }
+        List<Subject> subjects = new ArrayList<>(Arrays.asList(withoutRanges));
+        asker.addresses().ifPresent(addresses -> {
+            for (String principal : List.of(asker.principal(), EVERYBODY)) {
+                for (String host : ranges.hostsContaining(principal, addresses)) {
+                    subjects.add(new Subject(kind.code(), principal, host));
+                }
+            }
+        });
+        return subjects.toArray(Subject[]::new);
     }
 
     /** Tells if each resource that {@code acl} is about has some ACL here. */

@@ -1,22 +1,83 @@
 package io.ottla.controller.access;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Writes the IPv6 addresses of ACLs in Java's form, so that they equal the addresses of clients. For example,
- * {@code ::1} becomes {@code 0:0:0:0:0:0:0:1}.
+ * The hosts of ACLs. A host is {@code *}, one IP address, or a range such as {@code 10.0.0.0/8}. Any other text, such as
+ * a name or an invalid range, matches no client.
  */
-final class Hosts {
+public final class Hosts {
     private static final int GROUPS = 8;
     private static final int HEX = 16;
     private static final int DIGITS_MAX = 4;
 
+    /** The form in which Java writes the address of a client. */
+    private static final Pattern CLIENT_ADDRESS =
+            Pattern.compile("((0|[1-9]\\d*)\\.){3}(0|[1-9]\\d*)|(\\p{XDigit}{1,4}:){7}\\p{XDigit}{1,4}");
+
     private Hosts() {}
 
-    /** Returns an IPv6 address in Java's form, and any other host unchanged. */
+    /** Tells if a host is a valid range of addresses. */
+    public static boolean isRange(String host) {
+        return AddressRange.parse(host).isPresent();
+    }
+
+    /** Tells if a new ACL may have this host. As in Kafka, any text without a slash passes, unless it is empty. */
+    public static boolean isValid(String host) {
+        return host.contains("/") ? isRange(host) : !host.isEmpty();
+    }
+
+    public static boolean matchesAnyClient(String host) {
+        return host.equals(Acl.WILDCARD) || addressesOf(host).isPresent();
+    }
+
+    /**
+     * Returns one host for each set of clients that ACLs with these hosts can tell apart. Each host stands for its
+     * addresses that no narrower host has, and is left out if there are none. For example, {@code 10.0.0.0/8} is left out
+     * beside {@code 10.0.0.0/9} and {@code 10.128.0.0/9}.
+     */
+    public static List<String> distinguishable(Collection<String> hosts) {
+        Map<AddressRange, String> named = new LinkedHashMap<>();
+        hosts.forEach(host -> addressesOf(host).ifPresent(range -> named.putIfAbsent(range, host)));
+        Set<AddressRange> covered = new HashSet<>();
+        for (AddressRange range : List.copyOf(named.keySet())) {
+            // Two halves that narrower hosts cover leave no address to the range that they make up.
+            AddressRange half = range;
+            while (half.prefixLength() > 0
+                    && (named.containsKey(half.otherHalf()) || covered.contains(half.otherHalf()))) {
+                half = half.widenedTo(half.prefixLength() - 1);
+                covered.add(half);
+            }
+        }
+        boolean coversAll = Stream.of(AddressRange.IPV4_BITS, AddressRange.IPV6_BITS)
+                .map(AddressRange::all)
+                .allMatch(all -> named.containsKey(all) || covered.contains(all));
+        named.keySet().removeAll(covered);
+        return Stream.concat(coversAll ? Stream.empty() : Stream.of(Acl.WILDCARD), named.values().stream())
+                .toList();
+    }
+
+    /** Returns the addresses that a host matches. Empty for {@code *} too. */
+    private static Optional<AddressRange> addressesOf(String host) {
+        String address = canonical(host);
+        return CLIENT_ADDRESS.matcher(address).matches() ? AddressRange.ofAddress(address) : AddressRange.parse(host);
+    }
+
+    /**
+     * Returns an IPv6 address in Java's form, so that it equals the address of a client. For example, {@code ::1} becomes
+     * {@code 0:0:0:0:0:0:0:1}. Any other host stays unchanged, also a range.
+     */
     static String canonical(String host) {
         if (host.indexOf(':') < 0) {
             return host;

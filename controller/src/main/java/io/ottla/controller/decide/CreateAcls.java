@@ -1,8 +1,10 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
         List<VersionedRecord> records = new ArrayList<>();
         Set<Acl> added = new HashSet<>();
         for (Acl acl : acls) {
-            Optional<ApiError> refusal = refusalOf(acl);
+            Optional<ApiError> refusal = refusalOf(acl).or(() -> refusalOfHost(acl.host(), input.version()));
             outcomes.add(refusal);
             if (refusal.isEmpty() && !input.image().security().acls().contains(acl) && added.add(acl)) {
                 records.add(new VersionedRecord(acl.toRecord(Ids.random(input.random())), 0));
@@ -37,7 +39,7 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
         return Decision.ifRoom(records, outcomes, false, input);
     }
 
-    /** The error of an ACL that is not valid. */
+    /** The error of an ACL that is not valid. The host is not checked, since a plug-in may have its own forms of hosts. */
     public static Optional<ApiError> refusalOf(Acl acl) {
         if (!ResourceKind.isKnown(acl.resourceType())) {
             return invalid("An ACL needs one resource type, not " + acl.resourceType());
@@ -61,6 +63,19 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
         return acl.principal().indexOf(':') < 0
                 ? invalid("The principal " + acl.principal() + " lacks its type, as in User:" + acl.principal())
                 : Optional.empty();
+    }
+
+    private static Optional<ApiError> refusalOfHost(String host, MetadataVersion version) {
+        if (host.contains("/") && !MetadataVersion.allowsAclsOfAddressRanges(version.level())) {
+            return Optional.of(
+                    new ApiError(
+                            ErrorCode.UNSUPPORTED_VERSION,
+                            "An ACL for the address range " + host
+                                    + " needs metadata.version 4.4-IV1. Raise it by 'ottla kafka-features upgrade --release-version 4.4'"));
+        }
+        return Hosts.isValid(host)
+                ? Optional.empty()
+                : invalid("The host of an ACL is *, an IP address, or a range such as 10.0.0.0/8, not '" + host + "'");
     }
 
     private static Optional<ApiError> invalid(String message) {

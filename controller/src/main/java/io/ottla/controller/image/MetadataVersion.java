@@ -90,6 +90,15 @@ public record MetadataVersion(short level) implements Comparable<MetadataVersion
         return level >= CORDONED_DIRECTORIES;
     }
 
+    /**
+     * Tells if a new ACL may name a range of addresses (KIP-1276). A stored range is in force at every level.
+     *
+     * @param level may be that of another cluster, and so unknown to this release
+     */
+    public static boolean allowsAclsOfAddressRanges(int level) {
+        return level >= ACLS_OF_ADDRESS_RANGES;
+    }
+
     public int registerBrokerRecordVersion() {
         if (hasCordonedDirectories()) {
             return 4;

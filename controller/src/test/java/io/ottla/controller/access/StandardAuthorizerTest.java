@@ -37,7 +37,25 @@ class StandardAuthorizerTest {
 
     private static final List<String> NAMES = List.of("*", "a", "ab", "abc", "abd", "b", "ba", "bab", "c", "hardcode");
     private static final List<String> PRINCIPALS = List.of("User:*", "User:x", "User:y", "Team:x");
-    private static final List<String> HOSTS = List.of("*", "10.0.0.1", "10.0.0.2");
+    private static final List<String> HOSTS = List.of(
+            "*",
+            "*",
+            "*",
+            "10.0.0.1",
+            "10.0.0.2",
+            "10.0.0.2/31",
+            "10.0.0.3/31",
+            "10.0.0.1/32",
+            "10.0.0.0/8",
+            "0.0.0.0/0",
+            "10.0.0.0/33",
+            "",
+            "::/0",
+            "2001:db8::/32",
+            "2001:db8::2/127",
+            "::ffff:10.0.0.0/104");
+    private static final List<String> CLIENTS =
+            List.of("10.0.0.1", "10.0.0.2", "10.0.0.3", "192.0.2.1", "2001:db8::1", "2001:db8::3", "::1");
     private static final List<Operation> OPERATIONS = List.of(Operation.values());
     private static final ResourceKind[] KINDS = {ResourceKind.TOPIC, ResourceKind.GROUP};
 
@@ -91,11 +109,11 @@ class StandardAuthorizerTest {
     private static boolean compare(
             Random random, AccessPolicy policy, AclBook book, StandardAuthorizer kafka, long seed) throws IOException {
         String principal = random.nextInt(20) == 0 ? "User:root" : PRINCIPALS.get(1 + random.nextInt(3));
-        String address = "10.0.0." + (1 + random.nextInt(3));
+        String address = CLIENTS.get(random.nextInt(CLIENTS.size()));
         Operation operation = OPERATIONS.get(1 + random.nextInt(OPERATIONS.size() - 1));
         ResourceKind kind = KINDS[random.nextInt(KINDS.length)];
         String name = NAMES.get(1 + random.nextInt(NAMES.size() - 1));
-        Asker asker = new Asker(principal, address);
+        Asker asker = Asker.at(principal, address);
         AuthorizableRequestContext context = new Client(principal, InetAddress.getByName(address));
         AclOperation theirs = AclOperation.fromCode(operation.code());
         ResourceType type = ResourceType.fromCode(kind.code());

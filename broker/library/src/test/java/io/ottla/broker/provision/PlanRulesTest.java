@@ -145,4 +145,23 @@ class PlanRulesTest {
         assertThat(new AclRisks(plan, acls).asNotes().notes().toString())
                 .contains("User:a loses the right", "the last ACL on the cluster");
     }
+
+    @Test
+    void aDenialForARangeMayLockOutAUserInsideIt() {
+        String grant = "{resource: {type: cluster}, operation: All, host: 10.1.2.3}";
+        String denial = "{resource: {type: cluster}, operation: All, host: 10.0.0.0/8, type: deny}";
+        List<Acl> acls = read(user("a", "authorization: {acls: [" + grant + "]}"))
+                .users()
+                .getFirst()
+                .acls()
+                .orElseThrow();
+        Plan plan = Plan.toMatch(
+                read(user("a", "authorization: {acls: [" + grant + ", " + denial + "]}")),
+                new Found(Map.of(), Map.of(), Map.of(), acls, Map.of(), Map.of()));
+
+        assertThat(new AclRisks(plan, acls).possibleLockouts())
+                .singleElement()
+                .asString()
+                .contains("User:a loses");
+    }
 }

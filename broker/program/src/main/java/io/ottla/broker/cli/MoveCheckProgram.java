@@ -6,6 +6,7 @@ import io.ottla.broker.cli.move.HeapCheck;
 import io.ottla.broker.cli.move.HiddenTopics;
 import io.ottla.broker.cli.move.MoveReport;
 import io.ottla.broker.cli.move.NodeCheck;
+import io.ottla.broker.cli.move.RangesInAcls;
 import io.ottla.broker.cli.move.StoreCheck;
 import io.ottla.broker.cli.move.TierSurvey;
 import io.ottla.broker.config.ClientSecurity;
@@ -14,6 +15,8 @@ import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
+import io.ottla.broker.transfer.stock.HiddenNames;
+import io.ottla.controller.image.MetadataVersion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -64,6 +67,8 @@ final class MoveCheckProgram extends ClientCommand {
         report.add(new ClusterHealth(cluster.state(), StatusProgram.commandLines(parsed)).findings());
         try (var brokers = connect(parsed)) {
             report.add(HiddenTopics.findings(brokers, cluster.metadata()));
+            short level = cluster.facts().levels().getOrDefault(MetadataVersion.FEATURE, (short) 0);
+            report.add(RangesInAcls.findings(HiddenNames.aclsOf(brokers).value(), level));
         }
         if (keys.isPresent()) {
             TrialStart trial = TrialStart.ofFile(keys.get());

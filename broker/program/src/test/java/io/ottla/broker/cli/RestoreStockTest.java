@@ -1,17 +1,26 @@
 package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +113,30 @@ class RestoreStockTest extends TwoBackupSites {
         denials.allowAll();
         fresh.succeed("restore", "--quotas");
         assertBillingGoesOn();
+    }
+
+    @Test
+    void aRestoredDenialForARangeIsInForce() throws Exception {
+        var secret = new ResourcePattern(ResourceType.GROUP, "secret", PatternType.LITERAL);
+        var acls = List.of(
+                new AclBinding(
+                        secret, new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.ALLOW)),
+                new AclBinding(
+                        secret,
+                        new AccessControlEntry("User:*", "127.0.0.0/8", AclOperation.DELETE, AclPermissionType.DENY)));
+        old.site.admin.createAcls(acls).all().get();
+        Await.until(() ->
+                old.site.admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
+        old.succeed("create");
+
+        fresh.succeed("restore", "--acls");
+
+        assertThatThrownBy(() -> fresh.site
+                        .admin
+                        .deleteConsumerGroups(List.of("secret"))
+                        .all()
+                        .get())
+                .hasCauseInstanceOf(GroupAuthorizationException.class);
     }
 
     @Test

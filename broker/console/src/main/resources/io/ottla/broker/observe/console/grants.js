@@ -47,7 +47,7 @@ const aclCreation = user => ({
     choice('Kind', 'kind', KINDS),
     choice('Match', 'match', { LITERAL: 'this name', PREFIXED: 'names with this prefix', all: 'all names' }),
     field('Name', { name: 'resource', required: true }),
-    field('Host', { name: 'host', placeholder: 'any address' }),
+    field('Host', { name: 'host', placeholder: 'any, or 10.0.0.0/8' }),
     h('fieldset', null, h('legend', null, 'Operations'),
       Object.keys(OPERATIONS).map(name => h('label', { class: 'check' }, h('input', { name, type: 'checkbox' }), operationName(name))))
   ],

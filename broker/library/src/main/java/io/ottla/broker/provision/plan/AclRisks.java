@@ -3,6 +3,7 @@ package io.ottla.broker.provision.plan;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Standing;
 import java.util.ArrayList;
@@ -62,13 +63,29 @@ public final class AclRisks {
 
     /** Names each user who loses the right to change ACLs, for a cluster that does not tell who the author is. */
     public List<String> possibleLockouts() {
-        return plan.changes().stream()
+        List<Acl> changed = plan.changes().stream()
                 .flatMap(change -> clusterAclOf(change).stream())
-                .map(acl -> new Standing(Asker.at(acl.principal(), acl.host()), false, false))
-                .distinct()
-                .filter(user -> lockout(user).isPresent())
-                .map(user -> user.asker().principal() + " loses the right to change ACLs, unless it is a super user")
                 .toList();
+        List<Acl> ofCluster = Stream.concat(present.stream().filter(AclRisks::isOfCluster), changed.stream())
+                .toList();
+        return changed.stream()
+                .map(Acl::principal)
+                .distinct()
+                .filter(principal -> isLockedOutAtSomeHost(principal, ofCluster))
+                .map(principal -> principal + " loses the right to change ACLs, unless it is a super user")
+                .toList();
+    }
+
+    /** All hosts count, since a denial for 10.0.0.0/8 also ends a right that was granted for 10.1.2.3. */
+    private boolean isLockedOutAtSomeHost(String principal, List<Acl> ofCluster) {
+        List<String> hosts = ofCluster.stream()
+                .filter(acl -> acl.principal().equals(principal)
+                        || acl.principal().equals(Declared.User.PRINCIPAL_TYPE + Acl.WILDCARD))
+                .map(Acl::host)
+                .toList();
+        return Hosts.distinguishable(hosts).stream()
+                .anyMatch(host -> lockout(new Standing(Asker.at(principal, host), false, false))
+                        .isPresent());
     }
 
     /** Names the resources that close or open to all users if the brokers set {@link #OPEN_KEY}. */

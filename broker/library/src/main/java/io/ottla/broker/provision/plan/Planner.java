@@ -2,6 +2,7 @@ package io.ottla.broker.provision.plan;
 
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.image.ConfigResource;
@@ -129,6 +130,12 @@ final class Planner {
     private void planAcls(Declared.User user, List<Acl> wanted) {
         List<Acl> present = aclsByPrincipal.getOrDefault(Declared.User.PRINCIPAL_TYPE + user.name(), List.of());
         without(wanted, present).forEach(acl -> changes.add(new Change.AddAcl(user.place(), user.name(), acl)));
+        wanted.stream()
+                .map(Acl::host)
+                .distinct()
+                .filter(host -> !Hosts.matchesAnyClient(host))
+                .forEach(host -> notes.add("the host " + host + " in an ACL of the user " + user.name()
+                        + " is neither *, an IP address nor a valid range"));
         if (reach == Reach.MATCH) {
             without(present, wanted).forEach(acl -> changes.add(new Change.RemoveAcl(user.place(), user.name(), acl)));
         }

@@ -6,18 +6,31 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.provision.plan.AclWords;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.MetadataVersion;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Adds the saved ACLs and quotas, if the user has asked for them. It removes and replaces none. */
 record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
+    private static final Set<ErrorCode> REFUSALS_OF_HOSTS =
+            EnumSet.of(ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION);
+
     void run(SavedAccess saved) throws IOException, InterruptedException {
         List<Acl> acls = saved.acls().orElse(List.of()).stream()
                 .flatMap(this::chosen)
@@ -31,6 +44,7 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         }
         if (wish.has(Wish.Option.ACLS) && !acls.isEmpty()) {
             job.insist(() -> LastingException.check("create ACLs", Acls.all(brokers)));
+            job.insist(() -> requireRanges(acls));
         }
         if (wish.has(Wish.Option.QUOTAS) && !quotas.isEmpty()) {
             job.insist(() -> add(quotas, true));
@@ -40,11 +54,57 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
                 wish.topics().isEmpty() || wish.has(Wish.Option.QUOTAS) ? quotas.size() : 0,
                 "quota",
                 () -> add(quotas, false));
-        restore(Wish.Option.ACLS, acls.size(), "ACL", () -> {
-            for (Reply<Void> reply : Acls.create(brokers, acls)) {
+        restore(Wish.Option.ACLS, acls.size(), "ACL", () -> create(acls));
+    }
+
+    /** An older cluster refuses or ignores a denial for an address range, and would still take the grants. */
+    private void requireRanges(List<Acl> acls) throws IOException {
+        Optional<Acl> withRange =
+                acls.stream().filter(acl -> Hosts.isRange(acl.host())).findFirst();
+        if (withRange.isPresent() && !allowsRanges()) {
+            throw new LastingException(
+                    "the point has ACLs with address ranges, such as '" + AclWords.of(withRange.get())
+                            + "'. These need metadata.version 4.4-IV1 in this cluster, so raise it first");
+        }
+    }
+
+    private boolean allowsRanges() throws IOException {
+        return Nodes.versions(brokers).finalizedFeatures().stream()
+                .anyMatch(feature -> feature.name().equals(MetadataVersion.FEATURE)
+                        && MetadataVersion.allowsAclsOfAddressRanges(feature.maxVersionLevel()));
+    }
+
+    /** Older clusters have stored invalid hosts, such as 10.0.0.0/33. These match no client, so they may be left out. */
+    private void create(List<Acl> acls) throws IOException {
+        List<Reply<Void>> replies = Acls.create(brokers, acls);
+        List<Acl> created = new ArrayList<>();
+        List<Acl> leftOut = new ArrayList<>();
+        for (int index = 0; index < acls.size(); index++) {
+            Acl acl = acls.get(index);
+            Reply<Void> reply = replies.get(index);
+            if (!Hosts.isValid(acl.host()) && REFUSALS_OF_HOSTS.contains(reply.error())) {
+                leftOut.add(acl);
+            } else {
                 LastingException.check("create ACLs", reply);
+                created.add(acl);
             }
-        });
+        }
+        if (!leftOut.isEmpty()) {
+            created.addAll(LastingException.check("read the ACLs", Acls.all(brokers)));
+            leaveOut(leftOut, AclBook.of(created));
+        }
+    }
+
+    /** Even an ACL that matches no client closes its resource, where resources without ACLs are open. */
+    private void leaveOut(List<Acl> invalid, AclBook present) throws LastingException {
+        for (Acl acl : invalid) {
+            if (!present.coversResourcesOf(acl)) {
+                throw new LastingException("the ACL '" + AclWords.of(acl)
+                        + "' has an invalid host, and its resource may be open to all users without it."
+                        + " Add another ACL for that resource, and repeat the command");
+            }
+            job.say("Left out the ACL '" + AclWords.of(acl) + "', since its host is invalid and matches no client.");
+        }
     }
 
     private void restore(Wish.Option option, int count, String thing, Patience.Action action)

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Copies the source's ACLs for groups, for transactional ids, and for the topics of mirrors. It adds, and never removes. */
 final class AclCopies {
@@ -43,7 +45,15 @@ final class AclCopies {
     private static void copy(Round round, Collection<String> topics) throws IOException {
         Set<Acl> missing = new LinkedHashSet<>(ofSource(round.source, topics));
         missing.removeAll(Set.copyOf(all(round.own, "here")));
-        for (Reply<Void> created : Acls.create(round.own, List.copyOf(missing))) {
+        // This cluster may refuse a denial, as for an address range. The grants that the denial limits must then wait.
+        Map<Boolean, List<Acl>> byDenial =
+                missing.stream().collect(Collectors.partitioningBy(acl -> acl.permissionType() == Acl.DENY));
+        create(round.own, byDenial.get(true));
+        create(round.own, byDenial.get(false));
+    }
+
+    private static void create(BrokerCalls brokers, List<Acl> acls) throws IOException {
+        for (Reply<Void> created : Acls.create(brokers, acls)) {
             created.orThrow(reply -> "cannot create ACLs: " + reply.reason());
         }
     }

@@ -4,6 +4,7 @@ import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.storage.json.JsonObject;
@@ -21,15 +22,15 @@ final class TopicUsers {
     private static final String EVERYONE = Permissions.USER_PREFIX + Acl.WILDCARD;
 
     /** The addresses from which a user has a right. */
-    private enum Hosts {
+    private enum Reach {
         ALL,
         SOME,
         NONE
     }
 
-    private record Row(String principal, Hosts read, Hosts write) {
+    private record Row(String principal, Reach read, Reach write) {
         boolean hasRight() {
-            return read != Hosts.NONE || write != Hosts.NONE;
+            return read != Reach.NONE || write != Reach.NONE;
         }
     }
 
@@ -67,18 +68,21 @@ final class TopicUsers {
     }
 
     private Row rowOf(String principal) {
-        return new Row(principal, hostsFor(principal, Operation.READ), hostsFor(principal, Operation.WRITE));
+        List<String> hosts = Hosts.distinguishable(Stream.of(principal, EVERYONE)
+                .flatMap(each -> hostsByPrincipal.get(each).stream())
+                .toList());
+        return new Row(
+                principal, reachOf(principal, hosts, Operation.READ), reachOf(principal, hosts, Operation.WRITE));
     }
 
-    private Hosts hostsFor(String principal, Operation operation) {
-        Set<Boolean> answers = Stream.of(principal, EVERYONE)
-                .flatMap(each -> hostsByPrincipal.get(each).stream())
+    private Reach reachOf(String principal, List<String> hosts, Operation operation) {
+        Set<Boolean> answers = hosts.stream()
                 .map(host -> policy.ruling(book, Asker.at(principal, host), operation, ResourceKind.TOPIC, topic)
                         .isAllowed())
                 .collect(Collectors.toSet());
         if (!answers.contains(true)) {
-            return Hosts.NONE;
+            return Reach.NONE;
         }
-        return answers.contains(false) ? Hosts.SOME : Hosts.ALL;
+        return answers.contains(false) ? Reach.SOME : Reach.ALL;
     }
 }

@@ -10,6 +10,7 @@ import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Asker;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Standing;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -120,8 +121,8 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
         if (edit.removed().stream().anyMatch(acl -> own.leavesOpen(after, acl))) {
             warnings.add("This is the last ACL of a resource. All users may then do everything with it.");
         }
-        if (!edit.added().stream().allMatch(acl -> acl.host().matches("[*]|[0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:]+"))) {
-            warnings.add("A host that is neither * nor one IP address matches no client.");
+        if (!edit.added().stream().allMatch(acl -> Hosts.matchesAnyClient(acl.host()))) {
+            warnings.add("A host that is neither *, an IP address nor a valid range matches no client.");
         }
         return warnings;
     }

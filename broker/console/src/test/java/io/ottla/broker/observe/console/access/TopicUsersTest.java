@@ -44,4 +44,24 @@ class TopicUsersTest {
                         acl("eve", Acl.DENY, Operation.ALL, "p", "*")))
                 .containsExactly("*,ALL,NONE,false", "eve,NONE,NONE,false", "root,ALL,ALL,true");
     }
+
+    @Test
+    void aDenialForARangeEndsTheGrantsInsideIt() {
+        assertThat(rows(
+                        false,
+                        acl("ann", Acl.ALLOW, Operation.ALL, "p", "10.1.0.0/16"),
+                        acl("ann", Acl.DENY, Operation.WRITE, "p", "10.0.0.0/8")))
+                .containsExactly("ann,SOME,NONE,false", "root,ALL,ALL,true");
+    }
+
+    @Test
+    void rangesThatCoverAllAddressesCountAsAll() {
+        assertThat(rows(
+                        false,
+                        acl("ann", Acl.ALLOW, Operation.READ, "p", "0.0.0.0/1"),
+                        acl("ann", Acl.ALLOW, Operation.READ, "p", "128.0.0.0/1"),
+                        acl("ann", Acl.ALLOW, Operation.READ, "p", "::/0"),
+                        acl("ann", Acl.ALLOW, Operation.WRITE, "p", "10.0.0.0/33")))
+                .containsExactly("ann,ALL,NONE,false", "root,ALL,ALL,true");
+    }
 }
