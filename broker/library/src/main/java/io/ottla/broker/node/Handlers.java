@@ -127,7 +127,8 @@ final class Handlers {
             provision.get().plannedTopics().forEach(planned::putIfAbsent);
             reservations.add(provision.get().pendingNames());
         }
-        return new AutoCreation(commands::createTopics, planned, reservations);
+        return new AutoCreation(
+                commands::createTopics, AutoCreation.Defaults.of(settings.configs()), planned, reservations);
     }
 
     /** With the cluster's defaults, the registry's topic would lose its schemas. */

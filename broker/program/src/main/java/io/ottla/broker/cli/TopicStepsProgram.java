@@ -53,13 +53,13 @@ final class TopicStepsProgram extends ShortForm {
                                 "Example: ottla topics create orders -p 6 retention.ms=86400000")
                         .addPositional(
                                 words("NAME... [KEY=VALUE...]", "The names, and the settings for all of these topics."))
-                        .addOption(
-                                count("-p", PARTITIONS, Integer.MAX_VALUE, "By default, the brokers' num.partitions."))
+                        .addOption(count(
+                                "-p", PARTITIONS, Integer.MAX_VALUE, "By default, the controllers' num.partitions."))
                         .addOption(count(
                                 "-r",
                                 REPLICAS,
                                 Short.MAX_VALUE,
-                                "By default, the brokers' default.replication.factor."))
+                                "By default, the controllers' default.replication.factor."))
                         .addOption(ListingCommand.flag(IF_NOT_EXISTS, "Leaves a topic that exists as it is.")),
                 step("delete", "Deletes topics. A name is never a pattern.")
                         .addPositional(words("NAME...", "The names of the topics."))

@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.security.audit.FirstUseLines;
 import io.ottla.controller.CommandReply;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
@@ -18,13 +19,30 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Creates missing topics that a client has asked for, with the defaults of the cluster. The client is answered when the
- * topics exist. With Kafka, the client has to ask again.
+ * Creates missing topics that a client has asked for. The client is answered when the topics exist. With Kafka, the
+ * client has to ask again.
  */
 public final class AutoCreation {
     private final TopicCreator creator;
+    private final Defaults defaults;
     private final Map<String, Supplier<NewTopic>> planned;
     private final List<Reservation> reservations;
+
+    /**
+     * The layout of a topic that is created on first use (KIP-1211). Each value comes from this broker's settings if they
+     * have the key. Otherwise it is {@link CreateTopics#DEFAULT}, and the active controller's settings decide. For topics
+     * that are created in any other way, only the controller's settings count.
+     */
+    public record Defaults(int partitions, short replicationFactor) {
+        public static Defaults of(BrokerConfigs broker) {
+            return new Defaults(
+                    valueOf("num.partitions", broker), (short) valueOf("default.replication.factor", broker));
+        }
+
+        private static int valueOf(String key, BrokerConfigs broker) {
+            return broker.given().containsKey(key) ? (Integer) broker.get(key) : CreateTopics.DEFAULT;
+        }
+    }
 
     /** Names of topics that the brokers themselves will create. */
     public interface Reservation {
@@ -35,9 +53,14 @@ public final class AutoCreation {
      * @param planned the topics that have settings of their own, by their names
      * @param reservations the names of mirrors, and of declared topics that the broker has yet to create
      */
-    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned, List<Reservation> reservations) {
+    public AutoCreation(
+            TopicCreator creator,
+            Defaults defaults,
+            Map<String, Supplier<NewTopic>> planned,
+            List<Reservation> reservations) {
         this.reservations = reservations;
         this.creator = creator;
+        this.defaults = defaults;
         this.planned = planned;
     }
 
@@ -51,7 +74,8 @@ public final class AutoCreation {
         reservations.forEach(reservation -> reserved.addAll(reservation.among(names)));
         List<NewTopic> topics = names.stream()
                 .filter(name -> !InternalTopics.contains(name) && !reserved.contains(name))
-                .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
+                .map(name -> planned.containsKey(name) ? planned.get(name).get() : unplanned(name))
+                .map(this::withDefaults)
                 .toList();
         if (topics.isEmpty()) {
             done.accept(Map.of());
@@ -79,7 +103,18 @@ public final class AutoCreation {
         });
     }
 
-    private static NewTopic withDefaults(String name) {
+    private static NewTopic unplanned(String name) {
         return new NewTopic(name, CreateTopics.DEFAULT, (short) CreateTopics.DEFAULT, List.of(), Map.of());
+    }
+
+    private NewTopic withDefaults(NewTopic topic) {
+        return new NewTopic(
+                topic.name(),
+                topic.partitions() == CreateTopics.DEFAULT ? defaults.partitions() : topic.partitions(),
+                topic.replicationFactor() == CreateTopics.DEFAULT
+                        ? defaults.replicationFactor()
+                        : topic.replicationFactor(),
+                topic.assignments(),
+                topic.configs());
     }
 }

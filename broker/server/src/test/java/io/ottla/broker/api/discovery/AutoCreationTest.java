@@ -15,10 +15,12 @@ import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
 import io.ottla.wire.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +31,15 @@ class AutoCreationTest {
     private final TestCluster cluster =
             new TestCluster().broker(1, false, "PLAINTEXT").topic("old", 1, List.of(1));
     private final List<CreateTopics> commands = new ArrayList<>();
+    private final Map<String, String> brokerFile = new HashMap<>();
+    private final Map<String, Supplier<CreateTopics.NewTopic>> planned = new HashMap<>();
 
     private MetadataResponse call(int version, MetadataRequest request, TopicCreator creator) {
         MetadataHandler handler = new MetadataHandler(
                 cluster::image,
                 new NodeAddresses(1, Set.of()),
-                Optional.of(new AutoCreation(creator, Map.of(), List.of())));
+                Optional.of(new AutoCreation(
+                        creator, AutoCreation.Defaults.of(BrokerConfigs.of(brokerFile)), planned, List.of())));
         return Calls.call(handler, version, request, MetadataResponse::read);
     }
 
@@ -134,5 +139,28 @@ class AutoCreationTest {
         });
         assertThat(response.topics().getFirst().errorCode()).isZero();
         assertThat(response.topics().getFirst().partitions()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"num.partitions, 1, 1, -1", "default.replication.factor, 2, -1, 2", "log.retention.ms, 5, -1, -1"})
+    void onlyTheKeysThatTheBrokerSetsOverrideTheControllers(String key, String value, int partitions, short replicas) {
+        brokerFile.put(key, value);
+
+        call(12, asking("new"), this::create);
+
+        assertThat(commands.getFirst().topics())
+                .containsExactly(new CreateTopics.NewTopic("new", partitions, replicas, List.of(), Map.of()));
+    }
+
+    @Test
+    void aDeclaredTopicTakesTheBrokersDefaultsOnlyForWhatItLeavesOpen() {
+        brokerFile.putAll(Map.of("num.partitions", "3", "default.replication.factor", "2"));
+        Map<String, String> configs = Map.of("cleanup.policy", "compact");
+        planned.put("new", () -> new CreateTopics.NewTopic("new", 6, (short) CreateTopics.DEFAULT, List.of(), configs));
+
+        call(12, asking("new"), this::create);
+
+        assertThat(commands.getFirst().topics())
+                .containsExactly(new CreateTopics.NewTopic("new", 6, (short) 2, List.of(), configs));
     }
 }
