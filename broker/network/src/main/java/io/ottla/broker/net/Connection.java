@@ -378,11 +378,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     /** Reads no more, and closes the connection when all requests in flight have been answered. */
     void endWhenAnswered() {
+        intake.pause();
+        endAfterLastRequest();
+    }
+
+    /** As {@link #endWhenAnswered}, but goes on reading, and so notices at once if the client closes the socket. */
+    void endAfterLastRequest() {
         if (state == State.OPEN) {
             state = State.CLOSING;
         }
         reader.stop();
-        intake.pause();
         endIfAnswered();
     }
 

@@ -4,6 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.AcceptedTls;
@@ -17,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins a client's session after its TLS handshake. If the handshake fails, records the reason. Used by the connection's
- * I/O loop.
+ * Begins a client's session after its TLS handshake, and ends the connection after the client's {@code close_notify}. If
+ * the handshake fails, records the reason. Used by the connection's I/O loop.
  */
 final class HandshakeGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeGate.class);
@@ -43,6 +44,9 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
             } else {
                 refuse(context, handshake.cause());
             }
+        } else if (event instanceof SslCloseCompletionEvent closeNotify && closeNotify.isSuccess()) {
+            // Some clients keep the socket open until the broker closes it, such as those on Python's asyncio.
+            connection.intake().endInput();
         }
         context.fireUserEventTriggered(event);
     }

@@ -35,6 +35,7 @@ final class Intake implements FrameMemory {
 
     private boolean paused;
     private boolean isResuming;
+    private boolean hasInputEnded;
 
     Intake(
             Connection connection,
@@ -138,6 +139,14 @@ final class Intake implements FrameMemory {
         channel.config().setAutoRead(false);
     }
 
+    /** Notes that the client sends nothing more. Requests that have arrived during a pause are still handled. */
+    void endInput() {
+        hasInputEnded = true;
+        if (!paused) {
+            connection.endAfterLastRequest();
+        }
+    }
+
     /** Reads on if there is room. */
     void resume() {
         // The answers to kept frames make room for more, and lead here again. The loop keeps the stack flat.
@@ -171,6 +180,9 @@ final class Intake implements FrameMemory {
         connection.endBurst();
         if (allProcessed && !paused) {
             channel.config().setAutoRead(true);
+            if (hasInputEnded) {
+                connection.endAfterLastRequest();
+            }
         }
         return tookFrames;
     }

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -62,6 +63,19 @@ final class TlsClient implements AutoCloseable {
             records.write(record.array(), 0, record.position());
         } while (plain.hasRemaining());
         return records.toByteArray();
+    }
+
+    /** Returns the TLS record {@code close_notify}, which ends the client's data. The socket stays open. */
+    byte[] closeNotify() throws IOException {
+        engine.closeOutbound();
+        ByteBuffer record = ByteBuffer.allocate(BUFFER_BYTES);
+        assertThat(engine.wrap(ByteBuffer.allocate(0), record).getStatus()).isEqualTo(Status.CLOSED);
+        return Arrays.copyOf(record.array(), record.position());
+    }
+
+    /** Discards all that arrives until the server closes the socket. Fails if that takes too long. */
+    void awaitEndOfSocket() throws IOException {
+        socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
     /** Sends the next {@code count} encrypted bytes. */

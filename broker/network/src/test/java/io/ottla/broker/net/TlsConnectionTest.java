@@ -100,6 +100,49 @@ class TlsConnectionTest {
         }
     }
 
+    /** Python's asyncio keeps its socket open after {@code close_notify}, and waits for the server. */
+    @ParameterizedTest
+    @EnumSource
+    void closeNotifyEndsTheConnection(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
+                TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
+            client.send("echo");
+            assertThat(client.readText()).isEqualTo("echo");
+
+            ByteBuffer closeNotify = ByteBuffer.wrap(client.closeNotify());
+            client.sendRaw(closeNotify, closeNotify.remaining());
+
+            client.awaitEndOfSocket();
+        }
+    }
+
+    /** A producer with {@code acks=0} closes its connection right after its last requests. */
+    @ParameterizedTest
+    @EnumSource
+    void requestsBeforeCloseNotifyAreHandledEvenIfReadingIsPaused(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
+                TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
+            client.send("echo");
+            assertThat(client.readText()).isEqualTo("echo");
+            int requests = 2 * InFlightLimits.CONNECTION_REQUESTS_MAX;
+            ByteArrayOutputStream frames = new ByteArrayOutputStream();
+            for (int request = 0; request < requests; request++) {
+                frames.writeBytes(frame("request " + request));
+            }
+            ByteArrayOutputStream records = new ByteArrayOutputStream();
+            records.writeBytes(client.encrypt(frames.toByteArray()));
+            records.writeBytes(client.closeNotify());
+            client.sendRaw(ByteBuffer.wrap(records.toByteArray()), records.size());
+
+            for (int request = 0; request < requests; request++) {
+                Exchange exchange = server.next();
+                assertThat(TestServer.text(exchange)).isEqualTo("request " + request);
+                exchange.answer(new Answer.Nothing(0));
+            }
+            client.awaitEndOfSocket();
+        }
+    }
+
     /** Without a limit, the encrypted copy of all responses would be in memory. */
     @ParameterizedTest
     @EnumSource
