@@ -56,11 +56,13 @@ public final class MatrixFile {
         }
     }
 
-    /** Replaces the files in {@code folder} by those of {@code cells}, sorted by client, version and broker. */
+    /**
+     * Replaces the files of the suites that {@code cells} belong to, and keeps the files of other suites. Cells are
+     * sorted by client, version and broker.
+     */
     static void store(Path folder, List<MatrixCell> cells) throws IOException {
-        for (String suite :
-                read(folder).stream().map(MatrixCell::suite).distinct().toList()) {
-            Files.delete(folder.resolve(suite + EXTENSION));
+        for (String suite : cells.stream().map(MatrixCell::suite).distinct().toList()) {
+            Files.deleteIfExists(folder.resolve(suite + EXTENSION));
         }
         cells.stream()
                 .sorted(Comparator.comparing(MatrixCell::client)

@@ -15,8 +15,9 @@ import java.util.TreeSet;
  * tested.
  *
  * <p>The program exits with 1 if a feature that must work on Ottla has failed or was not tested. With {@code strict},
- * a skipped one counts too. {@code write} also stores the results in {@value #RESULTS}, and renders {@value #PAGE} from them. If a feature works for the first time,
- * {@code write} adds it to the features that must work ({@link AllowedCells}).
+ * a skipped one counts too. {@code write} also stores the results in {@value #RESULTS}, where other suites keep their
+ * results, and renders {@value #PAGE} from that folder. If a feature works for the first time, {@code write} adds it to
+ * the features that must work ({@link AllowedCells}).
  */
 public final class MatrixMain {
     static final String RESULTS = "compat-tests/results";
