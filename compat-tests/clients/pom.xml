@@ -69,6 +69,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For ExchangeTest. The class loaders of the other versions do not see it. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

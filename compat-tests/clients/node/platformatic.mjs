@@ -1,6 +1,10 @@
 // Tries the features of @platformatic/kafka with a broker.
 
-import {
+import { once } from 'node:events'
+import { bootstrap, expect, name, run, Skipped, soon, values } from './cases.mjs'
+import { client, packageName } from './platformatic-version.mjs'
+
+const {
   Admin,
   ConfigResourceTypes,
   Consumer,
@@ -11,8 +15,7 @@ import {
   Producer,
   stringDeserializers,
   stringSerializers
-} from '@platformatic/kafka'
-import { bootstrap, expect, name, run, Skipped, soon, values } from './cases.mjs'
+} = client
 
 const FIRST_MS = 1_700_000_000_000n
 const CLIENT = { clientId: 'client-tests', bootstrapBrokers: [bootstrap] }
@@ -88,6 +91,23 @@ async function read (from, count, options = {}) {
 }
 
 const assigned = state => (state.consumer.assignments ?? []).flatMap(each => each.partitions).length
+
+// A second member continues behind the offset that a first member has committed automatically.
+async function byDefaults () {
+  const created = await topic('defaults')
+  for (const [turn, value] of ['one', 'two'].entries()) {
+    await send(created, [value])
+    const consumer = new Consumer({ ...CLIENT, groupId: created, deserializers: stringDeserializers })
+    const stream = await consumer.consume({ topics: [created], mode: 'committed', fallbackMode: 'earliest' })
+    const [message] = await once(stream, 'data')
+    expect(value, message.value)
+    await soon('the commit', async () => {
+      const offsets = await consumer.listCommittedOffsets({ topics: [{ topic: created, partitions: [0] }] })
+      return offsets.get(created)[0] === BigInt(turn + 1)
+    })
+    await consumer.close(true)
+  }
+}
 
 const compressed = kind => async () => {
   if (kind === 'zstd' && Number(process.versions.node.split('.')[0]) < 22) {
@@ -284,7 +304,8 @@ async function groups () {
   })
 }
 
-await run('@platformatic/kafka', [
+await run(packageName, [
+  ['produce, consume in a group and commit, by its defaults', byDefaults],
   ['produce, uncompressed', compressed('none')],
   ['produce, gzip', compressed('gzip')],
   ['produce, snappy', compressed('snappy')],

@@ -7,11 +7,13 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, ConfigResource, NewPartitions, NewTopic
 
 from cases import Skipped, bootstrap, expect, name, run, secure, secure_topic, soon
+from confluent_version import VERSION
 
 FIRST_MS = 1_700_000_000_000
 SECURED = ("TLS", "mutual TLS", "SASL PLAIN", "SASL SCRAM", "SASL OAUTHBEARER")
-# librdkafka 2.6.1, as the library encodes its version.
+# librdkafka 2.6.1 and 2.12.0, as the library encodes its version.
 SCRAM_SINCE = 0x020601FF
+CONSUMER_GROUPS_SINCE = 0x020C00FF
 
 # Shared by all cases, because a client that is garbage collected loses its pending answers.
 ADMIN = AdminClient({"bootstrap.servers": bootstrap()})
@@ -90,6 +92,17 @@ def values(count):
     return [f"value {i} with a text that all values share" for i in range(count)]
 
 
+def by_defaults():
+    """A second member continues behind the offset that a first member has committed when it closed."""
+    created = topic("defaults")
+    for value in ("one", "two"):
+        send(created, [value])
+        reader = Consumer({"bootstrap.servers": bootstrap(), "group.id": created, "auto.offset.reset": "earliest"})
+        reader.subscribe([created])
+        expect([value], texts(poll(reader, 1)))
+        reader.close()
+
+
 def compressed(kind):
     def case():
         created = topic(f"compressed-{kind}")
@@ -147,27 +160,29 @@ def by_time():
 
 
 def group(strategy):
-    def case():
-        created = topic(f"group-{strategy}", 4)
-        settings = {
-            "group_id": name(f"group-{strategy}"),
-            "partition_assignment_strategy": strategy,
-            "heartbeat_interval_ms": 200,
-            "session_timeout_ms": 6000,
-        }
-        first = consumer(**settings)
-        first.subscribe([created])
-        soon("all partitions", lambda: assigned(first) == 4)
-        second = consumer(**settings)
-        second.subscribe([created])
-        soon("two each", lambda: [assigned(first), assigned(second)] == [2, 2])
-        second.close()
-        soon("all again", lambda: assigned(first) == 4)
-        send(created, ["one"])
-        expect(["one"], texts(poll(first, 1)))
-        first.close()
+    settings = {"partition_assignment_strategy": strategy, "heartbeat_interval_ms": 200, "session_timeout_ms": 6000}
+    return lambda: rebalanced(f"group-{strategy}", settings)
 
-    return case
+
+def consumer_group():
+    if confluent_kafka.libversion()[1] < CONSUMER_GROUPS_SINCE:
+        raise Skipped("librdkafka has this protocol since 2.12")
+    rebalanced("group-consumer", {"group_protocol": "consumer"})
+
+
+def rebalanced(what, settings):
+    created = topic(what, 4)
+    first = consumer(group_id=created, **settings)
+    first.subscribe([created])
+    soon("all partitions", lambda: assigned(first) == 4)
+    second = consumer(group_id=created, **settings)
+    second.subscribe([created])
+    soon("two each", lambda: [assigned(first), assigned(second)] == [2, 2])
+    second.close()
+    soon("all again", lambda: assigned(first) == 4)
+    send(created, ["one"])
+    expect(["one"], texts(poll(first, 1)))
+    first.close()
 
 
 def assigned(reader):
@@ -332,8 +347,9 @@ def secured(feature):
 
 
 run(
-    f"{confluent_kafka.version()[0]} (librdkafka {confluent_kafka.libversion()[0]})",
+    VERSION,
     [
+        ("produce, consume in a group and commit, by its defaults", by_defaults),
         ("produce, uncompressed", compressed("none")),
         ("produce, gzip", compressed("gzip")),
         ("produce, snappy", compressed("snappy")),
@@ -351,6 +367,7 @@ run(
         ("classic group, range", group("range")),
         ("classic group, round robin", group("roundrobin")),
         ("classic group, cooperative", group("cooperative-sticky")),
+        ("consumer group", consumer_group),
         ("static member", static_member),
         *((feature, secured(feature)) for feature in SECURED),
         ("admin: create, list and delete topics", topics),

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * <p>Clients that are installed on the machine are listed without their version, since it differs between machines.
  */
 final class AllowedCells {
-    private static final Set<String> SUITES_OF_ANY_VERSION = Set.of("kcat", "python");
+    private static final Set<String> SUITES_OF_ANY_VERSION = Set.of("exchange", "kcat", "languages", "python");
     private static final String HEAD =
             "# Must work on Ottla: client, version and feature. compat-tests/run adds lines, and removes none.\n";
     private static final int PARTS = 3;

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 class AllowedFeaturesTest {
     private static final Path FOLDER = Installation.root().resolve("compat-tests");
     /**
-     * These lists name features after test methods or APIs. The names are not strings in the code, so this test cannot
+     * These lists name features after test methods, APIs, codecs or clients. The names are not strings in the code, so this test cannot
      * find them. {@code AllowedToolsTest} checks {@code tools.txt}.
      */
     private static final Set<String> MADE_OF_OTHER_NAMES =
-            Set.of("tools.txt", "examples.txt", "share-groups.txt", "apis.txt");
+            Set.of("tools.txt", "examples.txt", "share-groups.txt", "apis.txt", "exchange.txt");
 
     private static final Set<String> WITHOUT_SOURCES = Set.of("allowed", "target", "node_modules");
-    private static final Pattern SOURCE = Pattern.compile(".*\\.(java|py|mjs)");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(java|py|mjs|go)");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"\n]+)\"|'([^'\n]+)'");
 
     @Test

@@ -1,5 +1,5 @@
 /**
- * Tests clients for Python and Node.js, and those of the schema registry. Each has a script in {@code
+ * Tests clients for Go, Python and Node.js, and those of the schema registry. Each has a script in {@code
  * compat-tests/clients}. The tests run the scripts, and read their output:
  *
  * <pre>
