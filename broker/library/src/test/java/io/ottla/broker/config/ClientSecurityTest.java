@@ -70,6 +70,14 @@ class ClientSecurityTest {
     }
 
     @Test
+    void plainTakesItsPasswordFromTheModuleOfScram() throws Exception {
+        ClientLogin login = login("sasl.mechanism=PLAIN\nsasl.jaas.config="
+                + "org.apache.kafka.common.security.scram.ScramLoginModule required username=alice password=p;");
+
+        assertThat(firstMessage(login)).endsWith("\0alice\0p");
+    }
+
+    @Test
     void aDelegationTokenIsNamedAsOne() throws Exception {
         ClientLogin login = login(
                 "sasl.mechanism=SCRAM-SHA-256\nsasl.jaas.config="

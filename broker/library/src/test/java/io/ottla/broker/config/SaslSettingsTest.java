@@ -136,6 +136,9 @@ class SaslSettingsTest {
                         + ": \"[hidden]\" (allowed: a login module with its options; at character");
         refused(
                 Map.of("sasl.enabled.mechanisms", "PLAIN", PLAIN_KEY, SCRAM + "user_a=\"secret\";"),
+                "nobody could log in by PLAIN: set " + PLAIN_KEY);
+        refused(
+                Map.of("sasl.enabled.mechanisms", "PLAIN", PLAIN_KEY, "com.example.Own required user_a=\"secret\";"),
                 "a text that begins with org.apache.kafka.common.security.plain.PlainLoginModule");
         refused(
                 Map.of(

@@ -25,8 +25,8 @@ record MechanismModules(SaslMechanism mechanism, List<LoginModule> modules, Stri
         try {
             LoginModule module = JaasText.module(text);
             checkAllowed(module, key, key);
-            // SCRAM takes only a name and a password from its module, so that of PLAIN serves as well.
-            boolean fits = mechanism.scram().isPresent()
+            // A login takes only a name and a password from its module, so PLAIN and SCRAM accept each other's.
+            boolean fits = mechanism.hasPasswords()
                     ? hasPassword(module)
                     : module.className().equals(mechanism.moduleClass());
             if (!fits) {
