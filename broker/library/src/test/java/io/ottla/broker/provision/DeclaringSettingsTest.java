@@ -40,10 +40,27 @@ class DeclaringSettingsTest {
                         new NewTopic("deleted", -1, -1, Map.of()));
     }
 
+    @Test
+    void anEntryOfTheVariableMayEndWithOptionsOfKafkaTopics() {
+        String entries = "a:2:1:compact --config=compression.type=snappy,"
+                + "b:1:1 --config retention.ms=5 --config 'flush.ms=7',"
+                + "c:1:1:compact,delete --config=segment.ms=9";
+        Settings settings = Settings.builder()
+                .given(KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", entries)))
+                .build();
+
+        assertThat(topics(settings))
+                .containsExactly(
+                        new NewTopic("a", 2, 1, Map.of("cleanup.policy", "compact", "compression.type", "snappy")),
+                        new NewTopic("b", 1, 1, Map.of("retention.ms", "5", "flush.ms", "7")),
+                        new NewTopic("c", 1, 1, Map.of("cleanup.policy", "compact,delete", "segment.ms", "9")));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topics | a:0                | is not name[:partitions
             topics | a:1:1:shrink       | is not name[:partitions
+            topics | a --config x=1     | unknown key
             topics | a/b                | Topic name is invalid
             topics | a,a:2              | already declared
             topics | a:1:3              | this node is alone
