@@ -56,8 +56,12 @@ public final class ForeignClasses {
         return keys;
     }
 
-    /** Tells a plug-in's key from others by its looks alone, for settings that are not checked yet. */
-    static boolean mayNamePlugin(Map.Entry<String, String> entry) {
+    /** Tells the keys of plug-ins from others by their looks alone, for settings that are not checked yet. */
+    static boolean mayNamePlugins(Map<String, String> given) {
+        return given.entrySet().stream().anyMatch(ForeignClasses::mayNamePlugin);
+    }
+
+    private static boolean mayNamePlugin(Map.Entry<String, String> entry) {
         return entry.getKey().matches(".*(authorizer|policy|builder|handler|login)[.]class([.]name)?")
                 && !entry.getValue().isBlank()
                 && !entry.getValue().contains("org.apache.kafka.");

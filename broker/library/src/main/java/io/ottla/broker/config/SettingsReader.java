@@ -81,14 +81,14 @@ final class SettingsReader {
         reader.listeners
                 .inUse()
                 .forEach((name, protocol) -> SecurityReader.checkWithoutSecrets(name, protocol, keys.values()));
-        KeysWithoutEffect.warning(keys.values().keySet(), reader.values).ifPresent(keys.warnings()::add);
+        KeysWithoutEffect.warning(keys.values()).ifPresent(keys.warnings()::add);
         return keys.warnings();
     }
 
     private void checkEffects() {
         Refusals.check(keys, values, listeners);
         new ProtectingKeys(keys, listeners).check();
-        KeysWithoutEffect.warning(keys.values().keySet(), values).ifPresent(keys.warnings()::add);
+        KeysWithoutEffect.warning(keys.values()).ifPresent(keys.warnings()::add);
         KeysWithoutEffect.accessWarning(keys.values()).ifPresent(keys.warnings()::add);
         ForbiddenProvider.refusalOfChange(keys.values()).ifPresent(keys.warnings()::add);
         new IdleKeys(keys, values, listeners).warn();

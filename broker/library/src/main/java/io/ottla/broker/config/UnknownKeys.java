@@ -65,9 +65,8 @@ public final class UnknownKeys {
             }
         }
         if (!unexplained.isEmpty()) {
-            boolean hasPlugins = given.entrySet().stream().anyMatch(ForeignClasses::mayNamePlugin);
             warnings.add(
-                    hasPlugins
+                    ForeignClasses.mayNamePlugins(given)
                             ? "unknown keys are left to the plug-ins: " + String.join(", ", unexplained)
                             : ignored(unexplained, places));
         }

@@ -88,7 +88,6 @@ final class BrokerRole {
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions, replication.others());
-        var logReports = new LogReportWiring(node, service);
         var scrub = new ScrubWiring(node, service.partitions());
         telemetry = new TelemetryWiring(node);
         activity = new ActivityWiring(node, this);
@@ -116,7 +115,8 @@ final class BrokerRole {
                 scrub,
                 new BalanceWiring(node, network, replication.others()),
                 new BackupWiring(tier, service, groups, shareStates),
-                logReports,
+                new LogReportWiring(node, service),
+                new IgnoredKeysWatch(node.settings().configs(), node.id()),
                 telemetry,
                 schemas,
                 mirrors.isPresent() ? mirrors.get() : ABSENT,

@@ -43,6 +43,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     private final Node node;
     private final PartitionHost partitions;
     private final Metrics metrics;
+    private final RunningDiskThreads threads;
     private final Executor keeper;
     private final SlowDisks slowDisks;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
@@ -58,7 +59,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         this.node = node;
         metrics = node.metrics();
         StorageSettings storage = node.settings().storage();
-        RunningDiskThreads threads = node.threads().startDiskThreads(storage);
+        threads = node.threads().startDiskThreads(storage);
         keeper = threads.keeper();
         dirs.journals()
                 .allow(
@@ -110,6 +111,14 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         }
         beforeStop = cluster.beforeStop();
         deletedTopics = cluster.controller()::deletedTopics;
+        // Comes first, so that a dynamic value already holds for the recovery at the start.
+        int logDirs = node.settings().storage().logDirs().size();
+        cluster.whenConfigured(
+                node,
+                configs -> threads.recoverWith(Math.clamp(
+                        (long) logDirs * (Integer) configs.get("num.recovery.threads.per.data.dir"),
+                        1,
+                        Integer.MAX_VALUE)));
         cluster.controller().addListener(this);
     }
 

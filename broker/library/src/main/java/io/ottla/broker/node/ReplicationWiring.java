@@ -25,6 +25,8 @@ import java.util.function.LongSupplier;
 
 /** The connections to other brokers, the copying from them, and the changes and metrics of in-sync replicas. */
 final class ReplicationWiring implements BrokerPart {
+    private static final String FETCHERS = "num.replica.fetchers";
+
     private final Node node;
     private final NetworkWiring network;
     private final PartitionService service;
@@ -105,13 +107,13 @@ final class ReplicationWiring implements BrokerPart {
     public void beforeJoin(ControllerAccess cluster) {
         if (others.isPresent()) {
             node.parts().add("The connections to other brokers", others.get()::close);
-            copyFrom(others.get());
+            copyFrom(others.get(), cluster);
         }
         service.partitions().changeInSyncThrough(new InSyncCommands(cluster.commands(), node.id(), brokerEpoch));
     }
 
     /** Starts to copy the partitions that other brokers lead. */
-    private void copyFrom(OtherBrokers brokers) {
+    private void copyFrom(OtherBrokers brokers, ControllerAccess cluster) {
         ConfigValues values = node.settings().configs().values();
         FetchMemory memory = network.fetchMemory();
         PeerSettings peers = network.toBrokers()
@@ -119,7 +121,7 @@ final class ReplicationWiring implements BrokerPart {
                 .reusing(memory.buffers());
         FollowSettings settings = FollowSettings.of(node.id(), values);
         LaneLimits limits = LaneLimits.of(
-                values.intValue("num.replica.fetchers"),
+                values.intValue(FETCHERS),
                 service.partitions().shards().size(),
                 Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
         IdleWait idle = IdleWait.of(values.longValue("replica.lag.time.max.ms"), settings.timeoutMs(), this::isOttla);
@@ -134,6 +136,7 @@ final class ReplicationWiring implements BrokerPart {
                         node.id(),
                         brokerEpoch,
                         settings.timeoutMs()));
+        cluster.whenConfigured(node, configs -> lanes.useAtLeast((Integer) configs.get(FETCHERS)));
         CopiedPartitions copied = new CopiedPartitions(lanes, settings, new CopyThrottle(service.views()::current));
         copied.start(service.partitions(), service::storeRecoveryPoint, remote);
         copied.register(node.metrics());

@@ -56,7 +56,7 @@ class ConfigurationPageTest {
             boolean idle = isNamed(key.name(), none);
             if (!works && !idle) {
                 missing.add(key.name());
-            } else if (works && idle) {
+            } else if (idle && effect.contains(key.name())) {
                 twice.add(key.name());
             }
         }
@@ -66,7 +66,8 @@ class ConfigurationPageTest {
 
     @Test
     void keysThatCauseAWarningAreOnThePage() {
-        assertThat(named("Keys without effect", "Ottla works differently"))
-                .containsExactlyInAnyOrderElementsOf(KeysWithoutEffect.KEYS);
+        for (KeysWithoutEffect row : KeysWithoutEffect.values()) {
+            assertThat(named("Keys without effect", row.reason())).containsExactlyInAnyOrderElementsOf(row.keys());
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.ottla.broker.provision.format;
 
-import java.util.LinkedHashMap;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.TopicNames;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,14 +23,16 @@ public final class TopicList {
     private static final Pattern ENTRY = Pattern.compile(
             "([^:]*)(?::([1-9]\\d{0,8})?(?::([1-9]\\d{0,3})?(?::(" + BOTH_POLICIES + "|compact|delete)?)?)?)?");
 
-    private static final Pattern OPTION = Pattern.compile("\\h+--config(?:=|\\h+)([\"']?)([\\w.]+)=([^\\h\"']*)\\1(?=\\h|$)");
+    private static final Pattern OPTION =
+            Pattern.compile("\\h+--config(?:=|\\h+)([\"']?)([\\w.]+)=([^\\h\"']*)\\1(?=\\h|$)");
 
     private TopicList() {}
 
     /** Splits a list at line ends, and at each character of {@code separators}. The comma between two policies stays. */
     public static List<String> entries(String list, String separators) {
         String ends = separators.codePoints().mapToObj("\\x{%x}"::formatted).collect(Collectors.joining()) + "\\r\\n";
-        String withBothPolicies = "[^" + ends + "]*:(?:" + BOTH_POLICIES + ")(?:\\h+--[^" + ends + "]*|\\h*)(?![^" + ends + "])";
+        String withBothPolicies =
+                "[^" + ends + "]*:(?:" + BOTH_POLICIES + ")(?:\\h+--[^" + ends + "]*|\\h*)(?![^" + ends + "])";
         return Pattern.compile(withBothPolicies + "|[^" + ends + "]+")
                 .matcher(list)
                 .results()

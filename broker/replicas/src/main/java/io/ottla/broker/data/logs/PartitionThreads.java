@@ -117,6 +117,11 @@ public final class PartitionThreads implements RunningDiskThreads {
     }
 
     @Override
+    public void recoverWith(int threads) {
+        recoverers.setCorePoolSize(threads);
+    }
+
+    @Override
     public DiskWork flushers() {
         return flushers;
     }

@@ -13,6 +13,9 @@ public interface RunningDiskThreads extends DiskThreads {
         return writers(dir);
     }
 
+    /** Changes the number of logs that may be recovered at a time. */
+    default void recoverWith(int threads) {}
+
     /** Waits for running recoveries. No new ones may be submitted. */
     void endRecoveries() throws InterruptedException;
 

@@ -63,6 +63,7 @@ public enum Kind {
     RECORDS_MISSED(Level.NOTE, "docs/clients.md#a-group-has-missed-records"),
     TRANSACTION_ABORTED(Level.NOTE, "docs/recovery.md#a-transaction-hangs"),
     OFFSETS_STRANDED(Level.NOTE, "docs/recovery.md#the-topic-of-offsets-has-grown"),
+    SETTING_IGNORED(Level.NOTE, "docs/configuration.md#changes-while-the-broker-runs"),
     MIRROR(Level.NOTE, "docs/mirrors.md#watch-it"),
     BACKUP_LIMITS(Level.NOTE, "docs/backups.md#gaps"),
     MOVES(Level.NOTE, "docs/cluster.md#rebalance-partitions"),

@@ -3,6 +3,7 @@ package io.ottla.broker.data.follow.lane;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * The number of lanes to one leader. It doubles when the shards of a lane hold each other up: its answers are large, or
@@ -15,19 +16,20 @@ final class LaneCount {
     /** How often shards may miss a request in one window. */
     private static final int LATE_MAX = 10;
 
-    private final LaneLimits limits;
+    private final Supplier<LaneLimits> limits;
     private final AtomicReference<State> state;
 
     /** @param neededMs the last time at which fewer lanes would not have done */
     private record State(int lanes, long neededMs) {}
 
-    LaneCount(LaneLimits limits) {
+    /** @param limits returns the present limits, whose minimum an operator may change */
+    LaneCount(Supplier<LaneLimits> limits) {
         this.limits = limits;
-        this.state = new AtomicReference<>(new State(limits.min(), 0));
+        this.state = new AtomicReference<>(new State(limits.get().min(), 0));
     }
 
     int get() {
-        return state.get().lanes();
+        return Math.max(limits.get().min(), state.get().lanes());
     }
 
     Meter newMeter() {
@@ -71,8 +73,9 @@ final class LaneCount {
             if (present.lanes() != lanes) {
                 return present;
             }
+            LaneLimits limits = LaneCount.this.limits.get();
             if (shardsWithRecords.cardinality() > 1 && (bytes / answers >= limits.largeBytes() || late > LATE_MAX)) {
-                return new State(Math.min(limits.max(), 2 * lanes), nowMs);
+                return new State(Math.min(limits.max(), 2 * Math.max(limits.min(), lanes)), nowMs);
             }
             if (bytes / answers >= limits.smallBytes()) {
                 return new State(lanes, nowMs);

@@ -18,6 +18,10 @@ public record LaneLimits(int min, int max, int largeBytes) {
                 Math.clamp(fetchers, 1, shards), shards, Math.clamp(fetchBytesMax / 2, 8, LARGE_BYTES_MAX));
     }
 
+    LaneLimits withFetchers(int fetchers) {
+        return new LaneLimits(Math.clamp(fetchers, 1, max), max, largeBytes);
+    }
+
     /** Replicas that catch up leave half of the cores to the others. */
     LaneLimits forCatchUp() {
         return new LaneLimits(1, Math.max(1, max / 2), largeBytes);

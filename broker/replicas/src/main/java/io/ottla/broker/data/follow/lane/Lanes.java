@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 
 /** All lanes of a broker. Each is made at its first use. Any thread may use this class. */
 public final class Lanes implements AutoCloseable {
-    private final LaneLimits limits;
+    private volatile LaneLimits limits;
     private final IdleWait idle;
     private final Resources own;
     private final Resources ofCatchUp;
@@ -73,6 +73,12 @@ public final class Lanes implements AutoCloseable {
         return new Seat(shard, leader);
     }
 
+    /** Applies a new value of {@code num.replica.fetchers}. Called by one thread at a time. */
+    public void useAtLeast(int fetchers) {
+        LaneLimits before = limits;
+        limits = before.withFetchers(fetchers);
+    }
+
     /** The highest number of lanes to one leader. */
     public int widest() {
         return counts.values().stream().mapToInt(LaneCount::get).max().orElse(0);
@@ -113,7 +119,7 @@ public final class Lanes implements AutoCloseable {
         private Seat(int shard, int leader) {
             this.shard = shard;
             this.leader = leader;
-            this.count = counts.computeIfAbsent(leader, any -> new LaneCount(limits));
+            this.count = counts.computeIfAbsent(leader, any -> new LaneCount(() -> limits));
             take(shard % count.get());
         }
 

@@ -63,6 +63,7 @@ record SignRules(int brokerId, Sign sign) {
             case CONNECTIONS_FULL -> connectionsFull();
             case CLOCK -> clock();
             case DEFAULT_DIFFERS -> otherDefault();
+            case SETTINGS_IGNORED -> ignoredSettings();
             case NAME_CLASH -> nameClash();
             case OFFSETS_STRANDED -> strandedOffsets();
             case TRANSACTION_HANGS -> hangingTransaction();
@@ -245,6 +246,12 @@ record SignRules(int brokerId, Sign sign) {
                         "--delete-config",
                         key,
                         CONNECTION);
+    }
+
+    private Finding ignoredSettings() {
+        return of(Kind.SETTING_IGNORED, "Broker " + brokerId + " ignores " + some(sign.amount(), "dynamic setting"))
+                .because("This concerns " + sign.detail() + ".")
+                .remedy("Delete each by 'ottla configs'. If a key has an effect in the broker's file, set it there.");
     }
 
     private Finding nameClash() {

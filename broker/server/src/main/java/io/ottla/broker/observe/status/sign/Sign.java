@@ -56,6 +56,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         CLOCK,
         /** The detail describes a default for topics, and begins with its key. The amount is 1 if it is dynamic. */
         DEFAULT_DIFFERS,
+        /** Counts the broker's dynamic keys that have no effect. The detail lists them, with commas between. */
+        SETTINGS_IGNORED,
         /** The replica has no log, since file names ignore case and another topic has its folder. */
         NAME_CLASH,
         /** Counts the groups whose offsets lie in a partition of their topic that is no longer theirs. */
