@@ -48,11 +48,16 @@ record MetadataFiles(Disk disk, List<Path> paths) {
     /** Passes all readable records to {@code visitor}. The segments may repeat what the snapshots have. */
     void visit(MetadataVisitor visitor) throws IOException {
         for (Path path : paths) {
-            visit(path, visitor);
+            try {
+                visit(path, visitor);
+            } catch (MalformedMessage damaged) {
+                // The visitor has the records before the damage.
+            }
         }
     }
 
-    private void visit(Path path, MetadataVisitor visitor) throws IOException {
+    /** @throws MalformedMessage at a damaged batch, and at a record of an unknown type or version */
+    void visit(Path path, MetadataVisitor visitor) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             ByteBuffer window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
             long position = 0;
@@ -69,8 +74,6 @@ record MetadataFiles(Disk disk, List<Path> paths) {
             }
         } catch (NoSuchFileException deleted) {
             // A running controller deletes old files.
-        } catch (MalformedMessage damaged) {
-            // The visitor has the records before the damage.
         }
     }
 

@@ -71,8 +71,8 @@ final class SettingsReader {
         return reader.settings(given.newClusterId(), newUsers, temporaryData);
     }
 
-    /** Runs those checks of {@link #read} that need neither secrets nor files. Returns the warnings. */
-    static List<String> checkWithoutSecrets(Map<String, String> given) {
+    /** Runs those checks of {@link #read} that need neither secrets nor files. Returns the keys and their warnings. */
+    static NodeKeys checkWithoutSecrets(Map<String, String> given) {
         NodeKeys keys = new NodeKeys(
                 checked(given), Map.of(), Map.of(), new ArrayList<>(UnknownKeys.warnings(given, Map.of())));
         MissingFeatures.drop(keys);
@@ -82,7 +82,7 @@ final class SettingsReader {
                 .inUse()
                 .forEach((name, protocol) -> SecurityReader.checkWithoutSecrets(name, protocol, keys.values()));
         KeysWithoutEffect.warning(keys.values()).ifPresent(keys.warnings()::add);
-        return keys.warnings();
+        return keys;
     }
 
     private void checkEffects() {

@@ -10,13 +10,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The verdict of a start on some settings. A start ends at its first refusal. A trial leaves the refused key out and
  * tries again, so that it finds the others too.
+ *
+ * @param ignored the keys that a start accepts, but that would lose their effect
+ * @param warnings the other warnings of a start
  */
-public record TrialStart(List<Refused> refusals, List<String> warnings) {
+public record TrialStart(List<Refused> refusals, List<Ignored> ignored, List<String> warnings) {
+
+    public TrialStart(List<Refused> refusals, List<String> warnings) {
+        this(refusals, List.of(), warnings);
+    }
+
+    /** @param message the start's warning about these keys */
+    public record Ignored(List<String> keys, String message) {}
 
     /** @param key the key at fault; empty if the message is about several keys */
     public record Refused(String key, String message) {}
@@ -43,8 +54,9 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
             } catch (TlsException e) {
                 throw new SettingsException(e.getMessage());
             }
-            return Stream.concat(settings.warnings().stream(), unformatted(settings.storage()))
+            List<String> warnings = Stream.concat(settings.warnings().stream(), unformatted(settings.storage()))
                     .toList();
+            return new NodeKeys(settings.configs().given(), Map.of(), Map.of(), warnings);
         });
     }
 
@@ -99,12 +111,12 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
                         + "; check that the node runs on this machine, with this file and as this user");
     }
 
-    private static TrialStart of(GivenKeys given, Function<Map<String, String>, List<String>> start) {
+    private static TrialStart of(GivenKeys given, Function<Map<String, String>, NodeKeys> start) {
         Map<String, String> left = new LinkedHashMap<>(given.values());
         List<Refused> refusals = new ArrayList<>();
         while (true) {
             try {
-                return new TrialStart(refusals, start.apply(left));
+                return accepted(refusals, left, start.apply(left));
             } catch (SettingsException e) {
                 boolean isOfOneKey = left.remove(e.key()) != null;
                 // Any other refusal may be due to a key that was left out.
@@ -116,5 +128,25 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
                 }
             }
         }
+    }
+
+    private static TrialStart accepted(List<Refused> refusals, Map<String, String> written, NodeKeys kept) {
+        Map<String, List<String>> keysByWarning = new LinkedHashMap<>();
+        for (String key : IgnoredKeys.of(written, kept.values())) {
+            Pattern asWord = Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?![\\w.])");
+            String warning = kept.warnings().stream()
+                    .filter(asWord.asPredicate())
+                    .findFirst()
+                    .orElse(key + " would not hold as it is written; a note has the reason");
+            keysByWarning.computeIfAbsent(warning, any -> new ArrayList<>()).add(key);
+        }
+        return new TrialStart(
+                refusals,
+                keysByWarning.entrySet().stream()
+                        .map(entry -> new Ignored(entry.getValue(), entry.getKey()))
+                        .toList(),
+                kept.warnings().stream()
+                        .filter(warning -> !keysByWarning.containsKey(warning))
+                        .toList());
     }
 }

@@ -4,10 +4,13 @@ import io.ottla.broker.cli.move.ClusterHealth;
 import io.ottla.broker.cli.move.ClusterSurvey;
 import io.ottla.broker.cli.move.HeapCheck;
 import io.ottla.broker.cli.move.HiddenTopics;
+import io.ottla.broker.cli.move.JvmCheck;
+import io.ottla.broker.cli.move.MetadataLogCheck;
 import io.ottla.broker.cli.move.MoveReport;
 import io.ottla.broker.cli.move.NodeCheck;
 import io.ottla.broker.cli.move.RangesInAcls;
 import io.ottla.broker.cli.move.StoreCheck;
+import io.ottla.broker.cli.move.StoredRules;
 import io.ottla.broker.cli.move.TierSurvey;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.GivenKeys;
@@ -17,6 +20,7 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.controller.image.MetadataVersion;
+import io.ottla.storage.disk.FileDisk;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -67,6 +71,7 @@ final class MoveCheckProgram extends ClientCommand {
         report.add(new ClusterHealth(cluster.state(), StatusProgram.commandLines(parsed)).findings());
         try (var brokers = connect(parsed)) {
             report.add(HiddenTopics.findings(brokers, cluster.metadata()));
+            report.add(StoredRules.findings(brokers));
             short level = cluster.facts().levels().getOrDefault(MetadataVersion.FEATURE, (short) 0);
             report.add(RangesInAcls.findings(HiddenNames.aclsOf(brokers).value(), level));
         }
@@ -74,9 +79,12 @@ final class MoveCheckProgram extends ClientCommand {
             TrialStart trial = TrialStart.ofFile(keys.get());
             report.addFile(trial);
             report.addFile(TrialStart.ofKafkasReading(file.orElseThrow(), keys.get()));
+            report.add(JvmCheck.of(file.orElseThrow()).findings());
             if (trial.refusals().isEmpty()) {
                 Settings settings = Settings.builder(keys.get()).build();
                 report.add(new NodeCheck(keys.get(), settings, cluster.state()).findings());
+                report.add(MetadataLogCheck.findings(
+                        FileDisk.forThisSystem(), settings.storage().metadataLogDir()));
                 var tiered = new TierSurvey(security, cluster)
                         .ofReplicasOn(settings.node().nodeId());
                 String clusterId = String.valueOf(cluster.metadata().clusterId());

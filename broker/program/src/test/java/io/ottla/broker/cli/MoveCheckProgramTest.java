@@ -95,6 +95,16 @@ class MoveCheckProgramTest {
     }
 
     @Test
+    void aMechanismThatWouldBeTurnedOffIsAnObstacle() throws IOException {
+        assertThat(check(
+                        1,
+                        "",
+                        "listeners=SASL_PLAINTEXT://localhost:0",
+                        "sasl.enabled.mechanisms=SCRAM-SHA-512,OAUTHBEARER"))
+                .contains("does not offer OAUTHBEARER", "Correct or remove sasl.enabled.mechanisms");
+    }
+
+    @Test
     void aMissingCertificateIsAnObstacle() throws IOException {
         assertThat(check(1, "", "listeners=SSL://localhost:0", "ssl.keystore.location=" + folder.resolve("none.p12")))
                 .contains("none.p12");

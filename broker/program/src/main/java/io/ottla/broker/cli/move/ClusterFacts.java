@@ -5,6 +5,7 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.wire.api.VersionRange;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -26,6 +27,11 @@ public record ClusterFacts(SortedMap<String, Short> levels, List<Broker> brokers
         }
     }
 
-    /** The values of a broker or topic, without secrets: those that are set for it, and those that it takes as defaults. */
-    record Configs(Map<String, String> set, Map<String, String> defaults) {}
+    /**
+     * The values of a broker or topic, without secrets: those that are set for it, and those that it takes as defaults.
+     *
+     * @param set also has the unknown keys, with empty values, since a broker hides theirs
+     * @param dynamicKeys a broker's keys that the cluster stores, including secrets
+     */
+    record Configs(Map<String, String> set, Map<String, String> defaults, Set<String> dynamicKeys) {}
 }

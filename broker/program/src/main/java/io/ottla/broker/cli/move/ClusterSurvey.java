@@ -3,6 +3,7 @@ package io.ottla.broker.cli.move;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.Surveyor;
 import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.UnknownKeys;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.Durability;
 import io.ottla.broker.observe.status.Gap;
@@ -27,10 +28,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Asks each broker of a running cluster. None of its requests changes anything. */
@@ -149,6 +152,17 @@ public final class ClusterSurvey {
         Predicate<DescribeConfigsResourceResult> isSet = found.resource().type() == ConfigResource.Type.TOPIC
                 ? found::isOwn
                 : config -> config.configSource() != ConfigSource.DEFAULT.id();
-        return new ClusterFacts.Configs(found.values(isSet), found.values(isSet.negate()));
+        Map<String, String> set = new TreeMap<>(found.values(isSet));
+        Set<String> dynamicKeys = new TreeSet<>();
+        for (DescribeConfigsResourceResult entry : found.entries()) {
+            if (entry.configSource() == ConfigSource.DYNAMIC_BROKER.id()
+                    || entry.configSource() == ConfigSource.DYNAMIC_DEFAULT_BROKER.id()) {
+                dynamicKeys.add(entry.name());
+            }
+            if (isSet.test(entry) && !UnknownKeys.isKnown(entry.name())) {
+                set.putIfAbsent(entry.name(), "");
+            }
+        }
+        return new ClusterFacts.Configs(set, found.values(isSet.negate()), dynamicKeys);
     }
 }

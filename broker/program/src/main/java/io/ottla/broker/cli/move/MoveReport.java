@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.TrialStart;
+import io.ottla.broker.config.UnknownKeys;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.decide.FeaturePolicy;
@@ -10,9 +11,12 @@ import io.ottla.controller.quorum.FetchMessages;
 import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Tells if Ottla can take the place of a cluster's nodes. Brokers or topics with the same finding share an entry. */
@@ -20,8 +24,8 @@ public final class MoveReport {
     private static final int SUBJECTS_SHOWN = 10;
     private static final String CLUSTER = Finding.CLUSTER;
 
-    private final Map<Text, List<String>> obstacles = new LinkedHashMap<>();
-    private final Map<Text, List<String>> notes = new LinkedHashMap<>();
+    private final Map<Text, Set<String>> obstacles = new LinkedHashMap<>();
+    private final Map<Text, Set<String>> notes = new LinkedHashMap<>();
     private final ClusterFacts cluster;
     private boolean hasFile;
 
@@ -84,7 +88,11 @@ public final class MoveReport {
                     "Upgrade to Kafka 3.9 or later, or stop all nodes for the move.");
         }
         add(NodeCheck.migration(subject, broker.configs().set()));
-        add(subject, TrialStart.ofDescribed(broker.configs().set()));
+        add(StoredSettings.ofBroker(subject, broker.configs().dynamicKeys()));
+        Map<String, String> keys = new TreeMap<>(broker.configs().set());
+        // Some keys, such as the throttles, exist only as dynamic keys.
+        keys.keySet().removeIf(key -> broker.configs().dynamicKeys().contains(key) && !UnknownKeys.isKnown(key));
+        add(subject, TrialStart.ofDescribed(keys));
         broker.configs()
                 .defaults()
                 .forEach((name, value) -> ConfigDefinitions.broker()
@@ -106,6 +114,12 @@ public final class MoveReport {
                             ? "Correct these settings."
                             : "Give " + refused.key() + " an allowed value, or remove it.");
         }
+        for (TrialStart.Ignored ignored : trial.ignored()) {
+            obstacle(
+                    subject,
+                    ignored.message(),
+                    "Correct or remove " + String.join(", ", ignored.keys()) + ", once nothing relies on it.");
+        }
         trial.warnings().forEach(warning -> note(subject, warning));
     }
 
@@ -121,9 +135,7 @@ public final class MoveReport {
                         "Use Kafka's own remote.log.metadata.manager.class.name, and run the check as a user that may see this topic.");
             }
         }
-        topic.overrides().keySet().stream()
-                .filter(key -> ConfigDefinitions.topic().find(key).isEmpty())
-                .forEach(key -> note(subject, "unknown key " + key + " is ignored"));
+        add(StoredSettings.of(subject, topic.overrides(), ConfigDefinitions.topic()));
         if (topic.inSyncReplicas() <= topic.minInSyncReplicas()) {
             note(subject, "a partition has no in-sync replica to spare, so its clients wait while a node restarts");
         }
@@ -131,12 +143,12 @@ public final class MoveReport {
 
     private void obstacle(String subject, String problem, String step) {
         obstacles
-                .computeIfAbsent(new Text(problem, Optional.of(step)), any -> new ArrayList<>())
+                .computeIfAbsent(new Text(problem, Optional.of(step)), any -> new LinkedHashSet<>())
                 .add(subject);
     }
 
     private void note(String subject, String text) {
-        notes.computeIfAbsent(new Text(text, Optional.empty()), any -> new ArrayList<>())
+        notes.computeIfAbsent(new Text(text, Optional.empty()), any -> new LinkedHashSet<>())
                 .add(subject);
     }
 
@@ -151,7 +163,7 @@ public final class MoveReport {
         lines.add("");
         if (!hasFile) {
             lines.add(
-                    "Not checked: secrets, certificates, the store of tiered topics, and the settings of nodes that are only controllers. Run with --config on each node.");
+                    "Not checked: secrets, certificates, the store of tiered topics, the JVM's options, the metadata log with the settings of groups, and the settings of nodes that are only controllers. Run with --config on each node.");
         }
         lines.add(
                 hasObstacles()
@@ -168,17 +180,18 @@ public final class MoveReport {
                 .put("notes", notes.entrySet(), each -> toJson(each.getKey(), each.getValue()));
     }
 
-    private static JsonObject toJson(Text text, List<String> subjects) {
-        JsonObject json = new JsonObject().putTexts("subjects", subjects).put("text", text.finding());
+    private static JsonObject toJson(Text text, Set<String> subjects) {
+        JsonObject json =
+                new JsonObject().putTexts("subjects", List.copyOf(subjects)).put("text", text.finding());
         text.step().ifPresent(step -> json.put("toDo", step));
         return json;
     }
 
-    private static void list(String kind, Map<Text, List<String>> findings, List<String> lines) {
+    private static void list(String kind, Map<Text, Set<String>> findings, List<String> lines) {
         findings.forEach((text, subjects) -> {
             int shown = Math.min(subjects.size(), SUBJECTS_SHOWN);
             lines.add("");
-            lines.add(kind + " for " + String.join(", ", subjects.subList(0, shown))
+            lines.add(kind + " for " + String.join(", ", List.copyOf(subjects).subList(0, shown))
                     + (shown < subjects.size() ? " and " + (subjects.size() - shown) + " more:" : ":"));
             lines.add("  " + text.finding());
             text.step().ifPresent(step -> lines.add("  To do: " + step));

@@ -6,23 +6,29 @@ import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MoveReportTest {
     private final SortedMap<String, Short> levels = new TreeMap<>(Map.of("metadata.version", (short) 21));
     private final Map<String, String> set = new TreeMap<>();
     private final Map<String, String> defaults = new TreeMap<>();
+    private final Set<String> dynamicKeys = new TreeSet<>();
     private final List<ClusterFacts.Topic> topics = new ArrayList<>();
     private int fetchVersion = 17;
 
     private String report(boolean hasObstacles) {
         List<ClusterFacts.Broker> brokers = Stream.of(1, 2)
                 .map(id -> new ClusterFacts.Broker(
-                        id, VersionRange.of(0, fetchVersion), new ClusterFacts.Configs(set, defaults)))
+                        id, VersionRange.of(0, fetchVersion), new ClusterFacts.Configs(set, defaults, dynamicKeys)))
                 .toList();
         MoveReport report = new MoveReport(new ClusterFacts(levels, brokers, topics));
         String text = String.join("\n", report.lines());
@@ -47,15 +53,59 @@ class MoveReportTest {
     }
 
     @Test
-    void ignoredSettingsNewDefaultsAndFewReplicasAreOnlyNotes() {
-        set.put("metric.reporters", "com.example.Own");
+    void tunedInternalsNewDefaultsAndFewReplicasAreOnlyNotes() {
+        set.put("num.io.threads", "16");
+        set.put("rsm.config.chunk.size", "");
+        dynamicKeys.addAll(List.of("background.threads", "num.network.threads"));
         defaults.put("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-        topics.add(new ClusterFacts.Topic("tight", 2, 2, Map.of("message.format.version", "3.0")));
+        topics.add(new ClusterFacts.Topic("tight", 2, 2, Map.of("preallocate", "true")));
         topics.add(new ClusterFacts.Topic("fine", 3, 2, Map.of("segment.bytes", "1000")));
 
         assertThat(report(false))
-                .contains("metric.reporters is ignored", "becomes 3600000", "to spare", "message.format.version")
+                .contains("num.io.threads", "background.threads", "num.network.threads", "preallocate")
+                .contains("becomes 3600000", "to spare")
                 .doesNotContain("fine");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "metric.reporters, com.example.Own",
+        "replica.selector.class, com.example.Own",
+        "group.consumer.assignors, 'uniform,com.example.Own'",
+        "transaction.two.phase.commit.enable, true",
+        "key.of.a.newer.kafka, ''"
+    })
+    void aKeyThatWouldLoseItsEffectIsAnObstacle(String key, String value) {
+        set.put(key, value);
+
+        assertThat(report(true))
+                .contains("To do: Correct or remove " + key)
+                .doesNotContain("Note")
+                .endsWith("Obstacles: 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listener.name.a.plain.sasl.jaas.config", "listeners", "key.of.a.newer.kafka"})
+    void aDynamicKeyThatTheBrokerDoesNotFollowIsAnObstacle(String key) {
+        dynamicKeys.add(key);
+
+        assertThat(report(true)).contains("would ignore the dynamic key " + key);
+    }
+
+    @Test
+    void dynamicKeysThatTheBrokerFollowsPass() {
+        set.putAll(Map.of("leader.replication.throttled.rate", "1000", "log.retention.ms", "1000"));
+        dynamicKeys.addAll(set.keySet());
+        dynamicKeys.add("listener.name.a.ssl.keystore.password");
+
+        assertThat(report(false)).doesNotContain("Note");
+    }
+
+    @Test
+    void anUnknownKeyOfATopicIsAnObstacle() {
+        topics.add(new ClusterFacts.Topic("old", 3, 1, Map.of("message.timestamp.difference.max.ms", "1000")));
+
+        assertThat(report(true)).contains("topic old", "message.timestamp.difference.max.ms");
     }
 
     @Test
