@@ -29,7 +29,12 @@ record PackedRecords(CompressionType codec, int count) {
 
     /** The packed bytes of the good batch. */
     byte[] packed() {
-        return pack(records(count, index -> index));
+        return pack(unpacked());
+    }
+
+    /** The records of the good batch. */
+    byte[] unpacked() {
+        return records(count, index -> index);
     }
 
     /** A batch that really holds {@code actualCount} records. */
@@ -85,7 +90,7 @@ record PackedRecords(CompressionType codec, int count) {
         return packed;
     }
 
-    private ByteBuffer batch(byte[] packed) {
+    ByteBuffer batch(byte[] packed) {
         ByteBuffer header = Batches.good(codec, 1).limit(Batches.RECORDS);
         return Batches.changed(Batches.concatenated(header, ByteBuffer.wrap(packed)), batch -> {
             batch.putInt(Batches.LENGTH, batch.limit() - Batches.LENGTH - Integer.BYTES);

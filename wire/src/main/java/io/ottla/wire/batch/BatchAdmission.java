@@ -7,6 +7,7 @@ import static io.ottla.wire.api.ErrorCode.UNKNOWN_SERVER_ERROR;
 import static io.ottla.wire.api.ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
 
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.codec.Lz4Frame;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -21,6 +22,8 @@ import java.util.Optional;
  * <ul>
  *   <li>the topic requires it: records need keys, have a maximum age or size, or are stored with another compression;
  *   <li>the header is suspicious. For example, its largest timestamp is too far in the future;
+ *   <li>its LZ4 frame has an unusual form. Some producers link the blocks of their large batches only, which a sample
+ *       would miss;
  *   <li>the caller passes a {@link RecordCheck}.
  * </ul>
  *
@@ -192,7 +195,8 @@ public final class BatchAdmission {
     private static boolean mustUnpack(RecordBatch batch, BatchRules rules, long nowMs) {
         if (rules.keysRequired()
                 || batch.timestampType() == TimestampType.LOG_APPEND_TIME
-                || canHoldTooLargeRecord(batch, rules)) {
+                || canHoldTooLargeRecord(batch, rules)
+                || (batch.compressionId() == Compression.LZ4.id() && !Lz4Frame.isPlain(batch.records()))) {
             return true;
         }
         if (rules.timestamps().type() == TimestampType.LOG_APPEND_TIME) {

@@ -72,7 +72,7 @@ public enum Compression {
     }
 
     /**
-     * Unpacks the remaining bytes of a buffer all at once. The compression must be {@linkplain #isAvailable available}.
+     * Unpacks the remaining bytes of a client's buffer all at once. The compression must be {@linkplain #isAvailable available}.
      *
      * @throws UnpackedSizeException when the bytes grow to more than {@code bytesMax}
      * @throws IOException when they are invalid
@@ -83,7 +83,7 @@ public enum Compression {
             packed.duplicate().get(bytes);
             return bytes;
         }
-        try (InputStream in = codec().unpack(packed)) {
+        try (InputStream in = codec().unpackProduced(packed)) {
             byte[] bytes = in.readNBytes(bytesMax);
             if (in.read() >= 0) {
                 throw new UnpackedSizeException(bytesMax);

@@ -17,8 +17,7 @@ final class DamageError {
     static ErrorCode of(RecordBatch batch, BatchRules rules) {
         boolean isRepacked = rules.packing().isPresent()
                 && rules.packing().get().compression().id() != batch.compressionId();
-        try (RecordInput in = new RecordInput(
-                batch, rules.unpacking().bytesMax(), rules.unpacking().recordBytesMax())) {
+        try (RecordInput in = RecordInput.ofProduced(batch, rules.unpacking())) {
             RecordFrame frame = new RecordFrame();
             boolean areOffsetsInOrder = true;
             for (int index = 0; index < batch.recordCount(); index++) {

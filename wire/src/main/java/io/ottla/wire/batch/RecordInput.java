@@ -1,5 +1,6 @@
 package io.ottla.wire.batch;
 
+import io.ottla.wire.batch.codec.Codec;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.Varint;
 import java.io.IOException;
@@ -35,22 +36,33 @@ final class RecordInput implements AutoCloseable {
     /** A buffer for skipped bytes; null until it is needed. */
     private byte[] skipped;
 
+    /** Chooses one of a codec's streams. */
+    private interface Opener {
+        InputStream open(Codec codec, ByteBuffer packed) throws IOException;
+    }
+
     /**
-     * Opens {@code batch}, which must be complete in its buffer.
+     * Opens a stored batch, which must be complete in its buffer.
      *
      * @param unpackedBytesMax the limit for the unpacked size of a compressed batch
      */
     RecordInput(RecordBatch batch, int unpackedBytesMax) throws UnpackException {
-        this(batch, unpackedBytesMax, BatchRules.ANY_RECORD_BYTES);
+        this(batch, Codec::unpack, unpackedBytesMax, BatchRules.ANY_RECORD_BYTES);
+    }
+
+    /** Opens a batch that a client has sent. Its compressed bytes must have a form that consumers can read. */
+    static RecordInput ofProduced(RecordBatch batch, BatchRules.Unpacking limits) throws UnpackException {
+        return new RecordInput(batch, Codec::unpackProduced, limits.bytesMax(), limits.recordBytesMax());
     }
 
     /** @param recordBytesMax the limit for each record of a compressed batch, without its size field */
-    RecordInput(RecordBatch batch, int unpackedBytesMax, int recordBytesMax) throws UnpackException {
+    private RecordInput(RecordBatch batch, Opener opener, int unpackedBytesMax, int recordBytesMax)
+            throws UnpackException {
         this.recordBytesMax = recordBytesMax;
         this.unpackedBytesMax = Math.min(unpackedBytesMax, LARGEST_WINDOW - 1);
         this.isCompressed = batch.isCompressed();
         if (isCompressed) {
-            this.packed = open(batch.compressionId(), batch.records());
+            this.packed = open(batch.compressionId(), batch.records(), opener);
             this.window = ByteBuffer.allocate(PIECE_SIZE).limit(0);
         } else {
             this.packed = null;
@@ -73,11 +85,11 @@ final class RecordInput implements AutoCloseable {
         this.recordBytesMax = BatchRules.ANY_RECORD_BYTES;
         this.unpackedBytesMax = Math.min(unpackedBytesMax, LARGEST_WINDOW - 1);
         this.isCompressed = true;
-        this.packed = open(compressionId, packed);
+        this.packed = open(compressionId, packed, Codec::unpack);
         this.window = ByteBuffer.allocate(PIECE_SIZE).limit(0);
     }
 
-    private static InputStream open(int id, ByteBuffer packed) throws UnpackException {
+    private static InputStream open(int id, ByteBuffer packed, Opener opener) throws UnpackException {
         Compression compression =
                 Compression.forId(id).orElseThrow(() -> new UnpackException("unknown compression id " + id));
         Optional<String> missingLibrary = compression.missingLibrary();
@@ -85,7 +97,7 @@ final class RecordInput implements AutoCloseable {
             throw new MissingLibraryException(missingLibrary.get());
         }
         try {
-            return compression.codec().unpack(packed);
+            return opener.open(compression.codec(), packed);
         } catch (IOException | RuntimeException e) {
             throw new UnpackException(
                     "the records are not valid " + compression.configName() + ": " + e.getMessage(), e);
@@ -243,6 +255,8 @@ final class RecordInput implements AutoCloseable {
         int count;
         try {
             count = packed.read(target, offset, length);
+        } catch (Codec.EarlyEndException e) {
+            throw new MalformedMessage(e.getMessage(), e);
         } catch (IOException | RuntimeException e) {
             throw new UnpackException("the records cannot be decompressed: " + e.getMessage(), e);
         }

@@ -52,7 +52,7 @@ final class RecordInspection {
         BatchRules.Unpacking limits = rules.unpacking();
         ByteBuffer unpacked = space == null ? null : space.unpack(batch, limits.bytesMax());
         return unpacked == null
-                ? new RecordInput(batch, limits.bytesMax(), limits.recordBytesMax())
+                ? RecordInput.ofProduced(batch, limits)
                 : new RecordInput(unpacked, limits.recordBytesMax());
     }
 

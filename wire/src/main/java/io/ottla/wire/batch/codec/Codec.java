@@ -18,6 +18,14 @@ public interface Codec {
      */
     InputStream unpack(ByteBuffer packed) throws IOException;
 
+    /**
+     * Like {@link #unpack}, for bytes that a client has just sent. The stream also fails at forms that {@link #unpack}
+     * reads from a log, but that would stop a consumer.
+     */
+    default InputStream unpackProduced(ByteBuffer packed) throws IOException {
+        return unpack(packed);
+    }
+
     /** Returns a stream that compresses into {@code sink}. Closing it closes {@code sink}. */
     OutputStream pack(OutputStream sink, int level) throws IOException;
 
@@ -33,12 +41,21 @@ public interface Codec {
          * Decompresses the bytes from 0 to the limit of {@code packed} into {@code target}, from 0 to at most its limit.
          * Both buffers are big-endian and at position 0. Their positions and limits may change.
          *
-         * @return the unpacked size, if {@link Codec#unpack} returns the same bytes without an error. Otherwise {@link
+         * @return the unpacked size, if {@link Codec#unpackProduced} returns the same bytes without an error. Otherwise {@link
          *     #DECLINED}, which may also mean that the form is unusual or that the target is too small
          * @throws IOException when the bytes are invalid; a library may throw a {@link RuntimeException} instead
          */
         int unpack(ByteBuffer packed, ByteBuffer target) throws IOException;
 
         int DECLINED = -1;
+    }
+
+    /** Thrown for content behind the place that Java's consumer takes for the end. To Kafka, records are missing then. */
+    final class EarlyEndException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public EarlyEndException(String message) {
+            super(message);
+        }
     }
 }

@@ -11,14 +11,12 @@ import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * Compresses records with LZ4. The result is one frame of independent 64 KiB blocks without checksums, as in Kafka. Can
- * unpack any frame of independent blocks, and ignores bytes after the frame.
+ * Compresses records with LZ4. The result is one frame of independent 64 KiB blocks without checksums, as in Kafka. The
+ * streams ignore bytes after the frame.
  */
 public final class Lz4Codec implements Codec {
     /** The library has a fast compressor, and a thorough one with levels. Kafka's default level selects the fast one. */
     public static final int FAST_LEVEL = 9;
-
-    static final int FRAME_MAGIC = 0x04_22_4D_18;
 
     @Override
     public Unpacker unpacker() {
@@ -27,12 +25,19 @@ public final class Lz4Codec implements Codec {
 
     @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
-        // The library would pass over skippable frames, at which Kafka's consumers stop.
-        if (packed.remaining() < Integer.BYTES || packed.getInt(packed.position()) != FRAME_MAGIC) {
-            throw new IOException("they do not begin with a frame");
+        ByteBuffer frame = packed.slice();
+        if (frame.limit() >= Integer.BYTES
+                && frame.getInt(0) == Lz4Frame.MAGIC
+                && !Lz4Frame.hasKnownDescriptor(frame)) {
+            // A log can have frames with linked blocks, which release 1.3.0 has stored.
+            return new LZ4FrameInputStream(new BufferInput(frame), /* readSingleFrame= */ true);
         }
-        boolean firstFrameOnly = true;
-        return new LZ4FrameInputStream(new BufferInput(packed), firstFrameOnly);
+        return new Lz4Input(frame, Lz4Input.Origin.LOG);
+    }
+
+    @Override
+    public InputStream unpackProduced(ByteBuffer packed) throws IOException {
+        return new Lz4Input(packed, Lz4Input.Origin.PRODUCER);
     }
 
     @Override

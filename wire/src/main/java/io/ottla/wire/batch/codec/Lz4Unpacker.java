@@ -8,30 +8,8 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
-/**
- * Unpacks one LZ4 frame of independent blocks. Its numbers are little-endian.
- *
- * <pre>
- *   magic            int32
- *   flags            int8    bits 7-6 version 1, 5 independent blocks, 4 block checksums, 3 content size, 2 checksum
- *   block limit      int8    bits 6-4: 4 for 64 KiB, up to 7 for 4 MiB
- *   content size     int64   if flagged
- *   header checksum  int8    the second byte of the hash from the flags on
- *   blocks:          int32 size, whose top bit marks an uncompressed block; bytes; int32 checksum if flagged
- *   end mark         int32   0
- *   checksum         int32   of the content, if flagged
- * </pre>
- */
+/** Unpacks one {@link Lz4Frame} whose blocks all have content. */
 final class Lz4Unpacker implements Codec.Unpacker {
-    private static final int FLAGS_AT = 4;
-    private static final int BLOCK_LIMIT_AT = 5;
-    private static final int CONTENT_SIZE_AT = 6;
-
-    private static final int REQUIRED_FLAGS = 0x60;
-    private static final int BLOCK_CHECKSUMS = 0x10;
-    private static final int CONTENT_SIZE = 0x08;
-    private static final int CONTENT_CHECKSUM = 0x04;
-
     private final LZ4SafeDecompressor blocks = LZ4Factory.fastestInstance().safeDecompressor();
     private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
 
@@ -56,25 +34,20 @@ final class Lz4Unpacker implements Codec.Unpacker {
 
     @Override
     public int unpack(ByteBuffer packed, ByteBuffer target) {
-        int flags = packed.get(FLAGS_AT);
-        int blockLimit = packed.get(BLOCK_LIMIT_AT);
-        boolean statesSize = (flags & CONTENT_SIZE) != 0;
-        int checksumAt = CONTENT_SIZE_AT + (statesSize ? Long.BYTES : 0);
-        if (packed.getInt(0) != Lz4Codec.FRAME_MAGIC
-                || (flags & ~(BLOCK_CHECKSUMS | CONTENT_SIZE | CONTENT_CHECKSUM)) != REQUIRED_FLAGS
-                || (blockLimit & ~0x30) != 0x40
-                || packed.get(checksumAt) != (byte) (hash.hash(packed, FLAGS_AT, checksumAt - FLAGS_AT, 0) >> 8)) {
+        if (!Lz4Frame.hasKnownDescriptor(packed) || !Lz4Input.hasIntactHeader(packed)) {
             return DECLINED;
         }
-        int blockBytesMax = 1 << (8 + 2 * (blockLimit >> 4));
-        int size = unpackBlocks(packed.position(checksumAt + 1), target, blockBytesMax, (flags & BLOCK_CHECKSUMS) != 0);
+        int size = unpackBlocks(packed.position(Lz4Frame.headerChecksumAt(packed) + 1), target);
         boolean isSound = size > 0
-                && (!statesSize || Long.reverseBytes(packed.getLong(CONTENT_SIZE_AT)) == size)
-                && ((flags & CONTENT_CHECKSUM) == 0 || nextInt(packed) == hash.hash(target, 0, size, 0));
+                && !Lz4Frame.statesOtherSize(packed, size)
+                && (!Lz4Frame.has(packed, Lz4Frame.CONTENT_CHECKSUM)
+                        || nextInt(packed) == hash.hash(target, 0, size, 0));
         return isSound ? size : DECLINED;
     }
 
-    private int unpackBlocks(ByteBuffer packed, ByteBuffer target, int blockBytesMax, boolean hasChecksums) {
+    private int unpackBlocks(ByteBuffer packed, ByteBuffer target) {
+        int blockBytesMax = Lz4Frame.blockBytesMax(packed);
+        boolean hasChecksums = Lz4Frame.has(packed, Lz4Frame.BLOCK_CHECKSUMS);
         int size = 0;
         for (int head = nextInt(packed); head != 0; head = nextInt(packed)) {
             int at = packed.position();
