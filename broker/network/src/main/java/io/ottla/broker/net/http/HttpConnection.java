@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -108,7 +107,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     @Override
     public void userEventTriggered(ChannelHandlerContext unused, Object event) {
         // A client may close its half after the request, and still read the response.
-        if (event instanceof ChannelInputShutdownEvent) {
+        if (transport.endsInput(event)) {
             reader.endInput();
             read();
         }

@@ -1,7 +1,9 @@
 package io.ottla.broker.net.http;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +38,12 @@ final class Transport {
     /** Called only after the handshake. */
     private SslHandler tls() {
         return channel.pipeline().get(SslHandler.class);
+    }
+
+    /** True if the event says that the client has closed its half of the socket, or has sent TLS's {@code close_notify}. */
+    boolean endsInput(Object event) {
+        return event instanceof ChannelInputShutdownEvent
+                || (hasTls && event instanceof SslCloseCompletionEvent closeNotify && closeNotify.isSuccess());
     }
 
     /** Closes this half of the connection, after all that was written. */

@@ -2,6 +2,7 @@ package io.ottla.broker.net.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ottla.broker.net.tls.TlsSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,10 +37,14 @@ final class TestPort implements AutoCloseable {
     private final HttpPort port;
 
     TestPort(int connectionsMax, long memoryBytes) {
+        this(connectionsMax, memoryBytes, Optional.empty());
+    }
+
+    TestPort(int connectionsMax, long memoryBytes, Optional<TlsSockets> tls) {
         try {
             port = new HttpPort(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    Optional.empty(),
+                    tls,
                     Executors.newVirtualThreadPerTaskExecutor(),
                     new HttpLimits(connectionsMax, memoryBytes, TimeUnit.HOURS.toMillis(1)));
         } catch (IOException e) {
