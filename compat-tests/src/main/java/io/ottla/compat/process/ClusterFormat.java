@@ -17,8 +17,13 @@ import java.util.function.IntFunction;
  * @param tool the tool for all nodes; empty if each node uses the tool of its own program
  * @param options returns the further options of the tool for the node with a given id
  */
-record ClusterFormat(String clusterId, Optional<Founding> tool, IntFunction<List<String>> options) {
-    void applyTo(Target node) {
+public record ClusterFormat(String clusterId, Optional<Founding> tool, IntFunction<List<String>> options) {
+    /** For a new cluster with static voters, in which each node uses the tool of its own program. */
+    public static ClusterFormat ofStaticVoters() {
+        return new ClusterFormat(newId(), Optional.empty(), id -> List.of());
+    }
+
+    public void applyTo(Target node) {
         TargetSettings settings = node.settings();
         writeFormatFile(settings);
         List<String> arguments =

@@ -19,6 +19,7 @@ public record MeantDifferences(List<Meant> all) {
     public record Meant(Pattern request, Pattern line, String reason, boolean effectsDiffer) {}
 
     private static final String EFFECTS_DIFFER = "effects differ";
+    private static final String EQUAL_RESPONSES = "equal responses";
 
     /** An index follows the name of an array. A list of values follows an equals sign. */
     private static final Pattern INDEX = Pattern.compile("(?<! = )\\[[^]]*]");
@@ -61,6 +62,9 @@ public record MeantDifferences(List<Meant> all) {
      * @param request the API and version, followed by the request's fields
      */
     public Optional<Meant> ofOutcome(String request, List<String> ofKafka, List<String> ofOttla) {
+        if (ofKafka.isEmpty() && ofOttla.isEmpty()) {
+            return find(request, EQUAL_RESPONSES);
+        }
         return find(request, "Kafka: " + String.join("; ", ofKafka) + " Ottla: " + String.join("; ", ofOttla));
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.compat.generated;
 
+import io.ottla.compat.process.ClusterFormat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.compat.badinput.RawConnection;
 import io.ottla.compat.process.Target;
@@ -39,11 +40,12 @@ final class Cluster implements AutoCloseable {
         nodes.forEach(node -> processes.add(kind.create(node.settings())));
     }
 
-    void launch() {
-        processes.forEach(Target::launch);
-    }
-
-    void awaitReady() {
+    void start() {
+        ClusterFormat format = ClusterFormat.ofStaticVoters();
+        for (Target process : processes) {
+            format.applyTo(process);
+            process.launch();
+        }
         processes.forEach(Target::awaitReady);
     }
 

@@ -50,7 +50,7 @@ final class Comparison implements AutoCloseable {
 
     private record Side(Cluster cluster, Settling settling, Housekeeping housekeeping, Map<String, JsonNode> symbols) {
         static Side prepared(Cluster cluster) {
-            cluster.awaitReady();
+            cluster.start();
             Settling settling = new Settling(cluster);
             Housekeeping housekeeping = new Housekeeping(cluster, settling);
             housekeeping.prepare();
@@ -82,8 +82,6 @@ final class Comparison implements AutoCloseable {
     static Comparison start(Layout layout, Path folder) {
         Comparison comparison = new Comparison(layout, folder);
         try {
-            comparison.ottlaCluster.launch();
-            comparison.kafkaCluster.launch();
             comparison.sides = comparison.both(
                     () -> Side.prepared(comparison.kafkaCluster), () -> Side.prepared(comparison.ottlaCluster));
             return comparison;
@@ -130,12 +128,13 @@ final class Comparison implements AutoCloseable {
                     continue;
                 }
                 Difference difference = compare(steps.subList(0, count), sent, run);
-                if (!difference.isEmpty()) {
-                    Optional<Meant> row = meant.ofOutcome(
-                            sent.step().title() + " " + sent.step(), difference.ofKafka(), difference.ofOttla());
-                    if (row.isEmpty() || row.get().effectsDiffer()) {
-                        return new Outcome(count, row.isEmpty() ? Optional.of(difference) : Optional.empty());
-                    }
+                Optional<Meant> row = meant.ofOutcome(
+                        sent.step().title() + " " + sent.step(), difference.ofKafka(), difference.ofOttla());
+                if (row.isEmpty() && !difference.isEmpty()) {
+                    return new Outcome(count, Optional.of(difference));
+                }
+                if (row.filter(Meant::effectsDiffer).isPresent()) {
+                    return new Outcome(count, Optional.empty());
                 }
                 waiting.remove(sent);
                 sent.abandon();

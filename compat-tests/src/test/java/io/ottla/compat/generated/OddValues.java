@@ -32,7 +32,7 @@ final class OddValues {
         addPlacesWithin(copy, spec, fixed, places);
         if (!places.isEmpty()) {
             Place place = dice.oneOf(places);
-            place.setter().accept(oddValue(place.spec(), place.value()));
+            place.setter().accept(oddValue(place.spec(), place.value(), fixed));
         }
         return copy;
     }
@@ -58,12 +58,12 @@ final class OddValues {
         }
     }
 
-    private JsonNode oddValue(FieldSpec spec, JsonNode usual) {
+    private JsonNode oddValue(FieldSpec spec, JsonNode usual, Set<String> fixed) {
         if (spec.isNullable() && !usual.isNull() && dice.percent(20)) {
             return Json.of(null);
         }
         if (spec.isArray()) {
-            return oddArray(spec, usual);
+            return oddArray(spec, usual, fixed);
         }
         return switch (spec.type()) {
             case FieldSpec.STRUCT -> Json.object();
@@ -77,14 +77,16 @@ final class OddValues {
     }
 
     /** An empty array, or one with a further element: a repeated one, or an odd one beside the ordinary ones. */
-    private JsonNode oddArray(FieldSpec spec, JsonNode usual) {
+    private JsonNode oddArray(FieldSpec spec, JsonNode usual, Set<String> fixed) {
         ArrayNode array = usual instanceof ArrayNode elements ? elements.deepCopy() : Json.array();
         if (!usual.equals(Json.array()) && dice.percent(25)) {
             return Json.array();
         }
         JsonNode element = array.isEmpty() ? spec.element().defaultValue() : array.get(dice.below(array.size()));
         if (dice.percent(50)) {
-            element = element.isObject() ? addTo(element, spec.element(), Set.of()) : oddValue(spec.element(), element);
+            element = element.isObject()
+                    ? addTo(element, spec.element(), fixed)
+                    : oddValue(spec.element(), element, fixed);
         }
         return array.insert(dice.below(array.size() + 1), element.deepCopy());
     }

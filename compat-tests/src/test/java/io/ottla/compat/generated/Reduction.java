@@ -23,6 +23,8 @@ final class Reduction {
         Reduction reduction = new Reduction(found, run);
         reduction.dropSteps();
         reduction.simplifySteps();
+        // A step that the admin now sends needs no ACLs before it.
+        reduction.dropSteps();
         return reduction.shortest;
     }
 

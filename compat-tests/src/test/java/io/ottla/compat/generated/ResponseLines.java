@@ -21,7 +21,7 @@ final class ResponseLines {
     private static final Pattern IGNORED =
             Pattern.compile(".*error_message|status_detail|documentation|throttle_time_ms"
                     + "|port|.*_timestamp(_ms)?|transaction_start_time_ms|session_lifetime_ms|log_dir|total_bytes|usable_bytes"
-                    + "|partition_size|replica_directory_id|finalized_features_epoch");
+                    + "|partition_size|log_end_offset|replica_directory_id|finalized_features_epoch");
 
     /** Each cluster draws these values at random. Only their presence is compared. */
     private static final Pattern RANDOM = Pattern.compile(
@@ -70,12 +70,11 @@ final class ResponseLines {
         }
     }
 
-    /** Beside an error, numbers only fill their fields, and no client reads them. */
+    /** Beside an error, the other fields only have fillers, which no client reads. */
     private void addStruct(String path, JsonNode struct, List<String> lines) {
         boolean hasFailed = struct.path("error_code").asInt() != 0;
         struct.forEachEntry((field, value) -> {
-            boolean isFiller =
-                    hasFailed && !field.endsWith("error_code") && !value.path(0).isObject();
+            boolean isFiller = hasFailed && !field.endsWith("error_code") && !field.equals("record_errors");
             if (!isFiller && !IGNORED.matcher(field).matches()) {
                 add(path + "." + field, field, value, lines);
             }
@@ -89,8 +88,9 @@ final class ResponseLines {
             if (entry.valueStream().noneMatch(value -> value.isTextual() && symbols.isOfOtherRun(value.asText()))) {
                 List<String> ofEntry = new ArrayList<>();
                 // The results for ACLs have no names. Their order is that of the request.
-                boolean isPositional =
-                        path.endsWith("results") && identity(entry).isEmpty();
+                boolean isPositional = path.equals(".filter_results")
+                        || entry.propertyStream()
+                                .allMatch(field -> field.getKey().startsWith("error_"));
                 addStruct(path + "[" + (isPositional ? String.valueOf(index) : identity(entry)) + "]", entry, ofEntry);
                 distinct.add(ofEntry);
             }
@@ -127,7 +127,9 @@ final class ResponseLines {
                     : "some";
         }
         if (value.isNumber()) {
-            if (!comparesPlacement && PLACEMENT.contains(field) && value.asInt() >= 0) {
+            // Clients cannot reach a controller, so a broker names any broker as the controller.
+            boolean isAnyBroker = field.equals("controller_id") && Layout.DEDICATED.brokerIds.contains(value.asInt());
+            if (isAnyBroker || (!comparesPlacement && PLACEMENT.contains(field) && value.asInt() >= 0)) {
                 return "a broker";
             }
             boolean isRecent =
@@ -140,6 +142,7 @@ final class ResponseLines {
                 : GENERATED_ID
                         .matcher(symbols.written(text))
                         .replaceAll("an id")
+                        .replaceAll("127\\.0\\.0\\.1:\\d+", "an address")
                         .replaceAll("[^ -~]", "?");
     }
 }

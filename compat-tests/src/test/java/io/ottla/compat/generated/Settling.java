@@ -59,6 +59,10 @@ final class Settling {
             return true;
         }
         List<JsonNode> errors = response.findValues("error_code");
+        // Kafka's controller resigns after an internal exception, and is back a moment later.
+        if (step.api().forwardable && errors.stream().anyMatch(error -> error.asInt() == -1)) {
+            return true;
+        }
         return step.api().forwardable
                 && !step.api().name.matches("Describe.*|List.*")
                 && !step.body().path("validateOnly").asBoolean()
