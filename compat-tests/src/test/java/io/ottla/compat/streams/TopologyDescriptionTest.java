@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescription;
+import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescriptionGlobalStore;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescriptionNode;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescriptionSubtopology;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateResponseData;
@@ -26,7 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TopologyDescriptionTest {
     private static final String GROUP = "app";
     private static final byte AVAILABLE = 3;
+    private static final byte SOURCE = 1;
     private static final byte PROCESSOR = 2;
+    private static final byte SINK = 3;
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
@@ -41,6 +44,9 @@ class TopologyDescriptionTest {
                 group.found("a");
 
                 assertThat(send(group, "", description(1))).isEqualTo(Errors.INVALID_REQUEST);
+                assertThat(List.of(withNode(0), withNode(4), withStore(SINK, PROCESSOR), withStore(SOURCE, SINK)))
+                        .allSatisfy(wrong -> assertThat(send(group, "a", wrong)).isEqualTo(Errors.INVALID_REQUEST));
+                assertThat(send(group, "a", withStore(SOURCE, PROCESSOR))).isEqualTo(Errors.NONE);
                 assertThat(send(group, "a", description(1))).isEqualTo(Errors.NONE);
 
                 assertThat(group.describe().topologyDescriptionStatus()).isEqualTo(AVAILABLE);
@@ -69,6 +75,19 @@ class TopologyDescriptionTest {
         var answer = (StreamsGroupTopologyDescriptionUpdateResponseData)
                 group.ask(ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, 0, request);
         return Errors.forCode(answer.errorCode());
+    }
+
+    private static TopologyDescription withNode(int type) {
+        TopologyDescription description = description(1);
+        description.subtopologies().getFirst().nodes().getFirst().setNodeType((byte) type);
+        return description;
+    }
+
+    private static TopologyDescription withStore(byte sourceType, byte processorType) {
+        return new TopologyDescription()
+                .setGlobalStores(List.of(new TopologyDescriptionGlobalStore()
+                        .setSource(new TopologyDescriptionNode().setNodeType(sourceType))
+                        .setProcessor(new TopologyDescriptionNode().setNodeType(processorType))));
     }
 
     private static TopologyDescription description(int nodeCount) {

@@ -15,6 +15,9 @@ import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest.Topolo
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a streams group gets and keeps the graph of its application's processors. */
 class ProcessorGraphsTest {
@@ -59,12 +62,36 @@ class ProcessorGraphsTest {
         assertThat(scene.describe().topologyDescription()).isNull();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    void aNodeOfAnUnknownTypeIsRefused(int type) {
+        first.beat();
+        TopologyDescription graph = graph();
+        graph.subtopologies().getFirst().nodes(List.of(node("odd", type)));
+
+        assertThat(send("a", 1, graph)).isEqualTo(ErrorCode.INVALID_REQUEST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "1, 3"})
+    void aGlobalStoreNeedsASourceAndAProcessor(int sourceType, int processorType) {
+        first.beat();
+        TopologyDescription graph = graph();
+        graph.globalStores().getFirst().source(node("in", sourceType)).processor(node("keep", processorType));
+
+        assertThat(send("a", 1, graph)).isEqualTo(ErrorCode.INVALID_REQUEST);
+    }
+
     private ErrorCode sendGraph(String memberId, int topologyEpoch) {
+        return send(memberId, topologyEpoch, graph());
+    }
+
+    private ErrorCode send(String memberId, int topologyEpoch, TopologyDescription graph) {
         var request = new StreamsGroupTopologyDescriptionUpdateRequest()
                 .groupId(StreamsScene.GROUP)
                 .memberId(memberId)
                 .topologyEpoch(topologyEpoch)
-                .topologyDescription(graph());
+                .topologyDescription(graph);
         var answer =
                 (StreamsGroupTopologyDescriptionUpdateResponse) scene.run.ask(new StreamsCommand.KeepGraph(request));
         return ErrorCode.forCode(answer.errorCode());

@@ -28,17 +28,21 @@ public record ProcessorGraphs(StreamsGroups groups, Surroundings surroundings) {
     /** Graphs are kept if this key of the broker is set. */
     public static final String PLUGIN_KEY = "group.streams.topology.description.plugin.class";
 
+    private static final byte SOURCE = 1;
+    private static final byte PROCESSOR = 2;
+    private static final byte SINK = 3;
+
     CoordinatorDecision<GroupEvent, ApiMessage> decide(
             StreamsGroupTopologyDescriptionUpdateRequest request, long nowMs) {
-        Optional<Refusal> refusal = check(request);
+        TopologyDescription graph = graph(request.topologyDescription());
+        Optional<Refusal> refusal = check(request).or(() -> checkNodes(graph));
         if (refusal.isPresent()) {
             return CoordinatorDecision.reply(new StreamsGroupTopologyDescriptionUpdateResponse()
                     .errorCode(refusal.get().error().code())
                     .errorMessage(refusal.get().message()));
         }
         Draft draft = new Draft(nowMs);
-        draft.happens(
-                new StreamsEvent.GraphSent(request.groupId(), graph(request.topologyDescription()), request.size(0)));
+        draft.happens(new StreamsEvent.GraphSent(request.groupId(), graph, request.size(0)));
         return draft.reply(new StreamsGroupTopologyDescriptionUpdateResponse());
     }
 
@@ -58,6 +62,23 @@ public record ProcessorGraphs(StreamsGroups groups, Surroundings surroundings) {
                         ErrorCode.INVALID_REQUEST,
                         "Topology epoch " + request.topologyEpoch()
                                 + " does not match the group's current topology epoch " + epoch + "."));
+    }
+
+    private static Optional<Refusal> checkNodes(TopologyDescription graph) {
+        boolean areKnown = graph.subtopologies().stream()
+                .flatMap(each -> each.nodes().stream())
+                .allMatch(node -> node.nodeType() >= SOURCE && node.nodeType() <= SINK);
+        if (!areKnown) {
+            return Optional.of(
+                    new Refusal(ErrorCode.INVALID_REQUEST, "Each node must be a source, a processor or a sink."));
+        }
+        boolean storesFit = graph.globalStores().stream()
+                .allMatch(store ->
+                        store.source().nodeType() == SOURCE && store.processor().nodeType() == PROCESSOR);
+        return storesFit
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        ErrorCode.INVALID_REQUEST, "Each global store needs one source and one processor."));
     }
 
     private static TopologyDescription graph(StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription sent) {
