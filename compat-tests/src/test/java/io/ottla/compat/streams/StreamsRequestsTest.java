@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.CopartitionGroup;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.Subtopology;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TaskOffset;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
@@ -84,6 +89,9 @@ class StreamsRequestsTest extends OnBothTargets {
                 group.join("b").setRebalanceTimeoutMs(-1),
                 group.join("b").setTopology(null),
                 group.join("b").setActiveTasks(null),
+                group.join("b").setActiveTasks(oneTask("0")),
+                group.join("b").setStandbyTasks(oneTask("0")),
+                group.join("b").setWarmupTasks(oneTask("0")),
                 group.join("a").setMemberEpoch(epoch),
                 group.join("b", group.subtopology().setSubtopologyId("changed")),
                 group.join("b", group.subtopology().setSourceTopicRegex(List.of(".*"))),
@@ -91,6 +99,7 @@ class StreamsRequestsTest extends OnBothTargets {
                 group.heartbeat("a", -3),
                 group.heartbeat("a", epoch).setActiveTasks(List.of()),
                 group.having("a", epoch, List.of(2)),
+                group.having("a", epoch, List.of()).setActiveTasks(oneTask("unknown")),
                 group.heartbeat("a", epoch).setTaskOffsets(List.of(new TaskOffset(), new TaskOffset())));
         assertRefused(
                 Errors.STREAMS_INVALID_TOPOLOGY,
@@ -102,6 +111,57 @@ class StreamsRequestsTest extends OnBothTargets {
                                 .setStateChangelogTopics(
                                         List.of(new TopicInfo().setName("sized").setPartitions(2)))));
         assertThat(group.describe().groupEpoch()).isEqualTo(epoch);
+    }
+
+    @Test
+    void aJoinOfRepartitionTopicsTakesTheSizeOfAnUnrelatedOne() {
+        var join = joinBesideFixedTopics(3, 3);
+
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "the topics, not " + group.send(join),
+                () -> !group.send(join).activeTasks().isEmpty());
+
+        assertThat(group.describe().topology().subtopologies())
+                .flatMap(subtopology -> subtopology.repartitionSourceTopics())
+                .map(topic -> topic.partitions())
+                .containsExactly(3, 3, 3, 3);
+    }
+
+    @Test
+    void unrelatedTopicsOfDifferentSizesStopAJoinOnlyInKafka() {
+        var join = joinBesideFixedTopics(3, 4);
+
+        String expected =
+                target.kind() == TargetKind.OTTLA ? "Internal topics are missing" : "same number of partitions";
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> expected + " in " + group.send(join),
+                () -> group.send(join).status().toString().contains(expected));
+    }
+
+    /** A topology that joins two repartition topics without a size, and has two others with these sizes. */
+    private StreamsGroupHeartbeatRequestData joinBesideFixedTopics(int firstSize, int secondSize) {
+        Clients.createTopic(target, group.input(), 2, Map.of());
+        List<Integer> sizes = List.of(0, 0, firstSize, secondSize);
+        List<TopicInfo> topics = IntStream.range(0, sizes.size())
+                .mapToObj(i -> new TopicInfo().setName(group.input() + "-" + i).setPartitions(sizes.get(i)))
+                .toList();
+        var join = group.join("a");
+        join.topology()
+                .setSubtopologies(List.of(
+                        new Subtopology()
+                                .setSubtopologyId("0")
+                                .setSourceTopics(List.of(group.input()))
+                                .setRepartitionSinkTopics(
+                                        topics.stream().map(TopicInfo::name).toList()),
+                        new Subtopology()
+                                .setSubtopologyId("1")
+                                .setRepartitionSourceTopics(topics.subList(0, 2))
+                                .setCopartitionGroups(List.of(new CopartitionGroup()
+                                        .setRepartitionSourceTopics(List.of((short) 0, (short) 1)))),
+                        new Subtopology().setSubtopologyId("2").setRepartitionSourceTopics(topics.subList(2, 4))));
+        return join;
     }
 
     @Test
@@ -141,6 +201,10 @@ class StreamsRequestsTest extends OnBothTargets {
                         .getFirst()
                         .offset())
                 .isEqualTo(7);
+    }
+
+    private static List<TaskIds> oneTask(String subtopologyId) {
+        return List.of(new TaskIds().setSubtopologyId(subtopologyId).setPartitions(List.of(0)));
     }
 
     private void assertRefused(Errors error, StreamsGroupHeartbeatRequestData... requests) {

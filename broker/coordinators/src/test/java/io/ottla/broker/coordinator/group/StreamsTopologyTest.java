@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the sizes of the internal topics of a streams group, and the topologies that are refused. */
 class StreamsTopologyTest {
     private static final List<Short> FIRST = List.of((short) 0);
+    private static final List<Short> BOTH = List.of((short) 0, (short) 1);
 
     private final StreamsScene scene = new StreamsScene();
 
@@ -53,6 +54,55 @@ class StreamsTopologyTest {
     void joinedTopicsOfDifferentFixedSizesAreReported() {
         assertThat(joinRekeyed(3).status().getFirst().statusDetail()).endsWith("[{rekeyed=3, two=2}]");
         assertThat(scene.run.effects).isEmpty();
+    }
+
+    @Test
+    void joinedSourcesOfDifferentSizesAreReported() {
+        var answer =
+                join(reading("0", "two", "five").copartitionGroups(List.of(new CopartitionGroup().sourceTopics(BOTH))));
+
+        assertThat(answer.status().getFirst().statusDetail()).endsWith("[{five=5, two=2}]");
+    }
+
+    @Test
+    void aJoinOfAdaptingTopicsTakesTheSizeThatIsFixedElsewhere() {
+        joinRekeyedBeside(3, 3);
+        assertThat(created()).contains("left 3", "right 3");
+
+        scene.run.createTopic("left", 3);
+        joinRekeyedBeside(3, 3);
+        assertThat(created()).contains("right 3");
+    }
+
+    @Test
+    void aJoinOfAdaptingTopicsTakesItsLargestSizeIfTheFixedSizesDiffer() {
+        joinRekeyedBeside(3, 4);
+
+        assertThat(created()).contains("left 5", "right 5");
+    }
+
+    @Test
+    void aJoinOfAdaptingTopicsKeepsTheSizeThatItHas() {
+        scene.run.createTopic("left", 5);
+
+        joinRekeyedBeside(3, 3);
+
+        assertThat(created()).contains("right 5");
+    }
+
+    @Test
+    void onlyTheFirstMissingTopicsAreNamed() {
+        var answer = join(reading("0", "a", "b", "c", "d", "e"));
+
+        assertThat(answer.status().getFirst().statusDetail()).contains("a, b, c and 2 ");
+    }
+
+    @Test
+    void aNegativeEpochOfATopologyIsRefused() {
+        var join = new StreamsThread(scene, "a", "a", null).request();
+
+        assertThat(scene.errorOf(join.topology(StreamsScene.topology().epoch(-1))))
+                .isEqualTo(ErrorCode.STREAMS_INVALID_TOPOLOGY);
     }
 
     @Test
@@ -134,6 +184,18 @@ class StreamsTopologyTest {
                     .warmupTasks(List.of());
             assertThat(scene.errorOf(request)).isEqualTo(ErrorCode.INVALID_REQUEST);
         }
+    }
+
+    /** Joins two adapting topics, in a topology with two other repartition topics of these sizes. */
+    private void joinRekeyedBeside(int firstSize, int secondSize) {
+        join(
+                reading("0", "two").repartitionSinkTopics(List.of("left", "first")),
+                reading("1", "five").repartitionSinkTopics(List.of("right", "second")),
+                reading("2").repartitionSourceTopics(topic("first", firstSize)),
+                reading("3").repartitionSourceTopics(topic("second", secondSize)),
+                reading("4")
+                        .repartitionSourceTopics(List.of(new TopicInfo().name("left"), new TopicInfo().name("right")))
+                        .copartitionGroups(List.of(new CopartitionGroup().repartitionSourceTopics(BOTH))));
     }
 
     private StreamsGroupHeartbeatResponse joinRekeyed(int partitions) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,6 +40,9 @@ public final class TopicPlanner {
     private final List<Subtopology> subtopologies;
     /** The number of partitions that each topic should have. */
     private final Map<String, Integer> wanted = new HashMap<>();
+
+    /** The numbers of partitions that the application has chosen for repartition topics. */
+    private final Set<Integer> fixedSizes = new TreeSet<>();
 
     private TopicPlanner(Topology topology, TopicsView topics) {
         this.topology = topology;
@@ -74,9 +78,12 @@ public final class TopicPlanner {
     }
 
     private Optional<TopicPlan> sizeRepartitionTopics() {
-        topology.internalTopics().stream()
-                .filter(topic -> topic.partitions() > 0)
-                .forEach(topic -> wanted.put(topic.name(), topic.partitions()));
+        for (TopicInfo topic : topology.internalTopics()) {
+            if (topic.partitions() > 0) {
+                wanted.put(topic.name(), topic.partitions());
+                fixedSizes.add(topic.partitions());
+            }
+        }
         List<Subtopology> open = subtopologies;
         while (!open.isEmpty()) {
             List<Subtopology> later = new ArrayList<>();
@@ -131,11 +138,27 @@ public final class TopicPlanner {
             return Optional.of(new TopicPlan.WrongPartitions(
                     "Following topics do not have the same number of partitions: [" + fixed + "]"));
         }
-        (fixed.isEmpty() ? adapting : fixed)
-                .values().stream()
-                        .max(Integer::compare)
-                        .ifPresent(count -> adapting.keySet().forEach(topic -> wanted.put(topic, count)));
+        fixed.values().stream()
+                .findFirst()
+                .or(() -> sizeFixedElsewhere(adapting.keySet()))
+                .or(() -> adapting.values().stream().max(Integer::compare))
+                .ifPresent(count -> adapting.keySet().forEach(topic -> wanted.put(topic, count)));
         return Optional.empty();
+    }
+
+    /**
+     * The size of all repartition topics with a fixed size, if they agree. Kafka demands it of a join of adapting topics,
+     * even though they are not joined with those. Empty if one of the joined topics exists with another size.
+     */
+    private Optional<Integer> sizeFixedElsewhere(Set<String> joined) {
+        if (fixedSizes.size() != 1) {
+            return Optional.empty();
+        }
+        int size = fixedSizes.iterator().next();
+        boolean fits = joined.stream()
+                .flatMap(topic -> topics.byName(topic).stream())
+                .allMatch(existing -> existing.partitionCount() == size);
+        return fits ? Optional.of(size) : Optional.empty();
     }
 
     private Optional<TopicPlan> checkSize() {
