@@ -65,10 +65,14 @@ public final class GroupConfigCheck {
     }
 
     private static void checkTags(String tags) {
-        List<String> names = List.of(tags.trim().split("\\s*,\\s*", -1));
-        if (new HashSet<>(names).size() < names.size()) {
+        if (repeatsATag(tags)) {
             throw new InvalidConfigException(TAGS + " must not contain duplicate tag keys.");
         }
+    }
+
+    static boolean repeatsATag(String tags) {
+        List<String> names = List.of(tags.trim().split("\\s*,\\s*", -1));
+        return new HashSet<>(names).size() < names.size();
     }
 
     private static void checkAssignor(String name, BrokerConfigs broker) {

@@ -1,10 +1,15 @@
 package io.ottla.controller.configdef;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Checks a broker's defaults for groups. For example, {@code group.consumer.session.timeout.ms} must lie between the
  * broker's minimum and maximum.
  */
 public final class GroupDefaultsCheck {
+
+    private static final String TAGS = "group.streams.rack.aware.assignment.tags";
 
     private GroupDefaultsCheck() {}
 
@@ -34,6 +39,24 @@ public final class GroupDefaultsCheck {
         rules.atLeast("group.share.record.lock.duration.ms", "group.share.min.record.lock.duration.ms");
         rules.atLeast("group.share.max.record.lock.duration.ms", "group.share.record.lock.duration.ms");
         rules.atLeast("group.share.max.share.sessions", "group.share.max.size");
+    }
+
+    /** Returns a warning for each further contradiction. Kafka refuses to start with these, but they harm no group. */
+    public static List<String> warnings(BrokerConfigs configs) {
+        Rules rules = new Rules(configs.values());
+        List<String> faults = new ArrayList<>();
+        if (rules.of("group.streams.task.offset.interval.ms") < rules.of("group.streams.min.task.offset.interval.ms")) {
+            faults.add("group.streams.task.offset.interval.ms is below group.streams.min.task.offset.interval.ms");
+        }
+        if (rules.of("group.streams.num.warmup.replicas") > rules.of("group.streams.max.warmup.replicas")) {
+            faults.add("group.streams.num.warmup.replicas is above group.streams.max.warmup.replicas");
+        }
+        if (GroupConfigCheck.repeatsATag(configs.given().getOrDefault(TAGS, ""))) {
+            faults.add(TAGS + " names a tag twice");
+        }
+        return faults.stream()
+                .map(fault -> fault + ": Kafka would not start with this setting")
+                .toList();
     }
 
     private static void require(boolean fulfilled, String message) {

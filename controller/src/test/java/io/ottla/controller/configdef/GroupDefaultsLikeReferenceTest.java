@@ -10,6 +10,7 @@ import kafka.server.KafkaConfig;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a broker's defaults and limits for groups have the same effect as in Kafka. */
@@ -50,6 +51,21 @@ class GroupDefaultsLikeReferenceTest {
         String theirs = messageOf(() -> reference(more));
         assertThat(messageOf(() -> GroupDefaultsCheck.check(ours(more).values())))
                 .isEqualTo(theirs);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '=', textBlock = """
+        group.streams.task.offset.interval.ms = 14999
+        group.streams.num.warmup.replicas = 21
+        group.streams.rack.aware.assignment.tags = zone, zone
+        """)
+    void aHarmlessContradictionThatKafkaRefusesGetsAWarning(String key, String value) {
+        assertThat(messageOf(() -> reference(Map.of(key, value)))).startsWith(key);
+        assertThat(GroupDefaultsCheck.warnings(ours(Map.of(key, value))))
+                .singleElement()
+                .asString()
+                .startsWith(key);
+        assertThat(GroupDefaultsCheck.warnings(ours(Map.of()))).isEmpty();
     }
 
     /** The broker's limits may have changed after the group was configured. */

@@ -93,6 +93,7 @@ final class SettingsReader {
         ForbiddenProvider.refusalOfChange(keys.values()).ifPresent(keys.warnings()::add);
         new IdleKeys(keys, values, listeners).warn();
         KRaftSettings.lateHeartbeats(values).ifPresent(keys.warnings()::add);
+        keys.warnings().addAll(GroupDefaultsCheck.warnings(configs));
     }
 
     /**

@@ -47,4 +47,14 @@ class ConfiguredGroupsTest {
                         .heartbeatIntervalMs())
                 .isEqualTo(9_000);
     }
+
+    @Test
+    void aRepeatedTagOfStreamsGroupsGetsAWarning() {
+        String key = "group.streams.rack.aware.assignment.tags";
+
+        assertThat(Settings.builder().set(key, "zone,zone").build().warnings())
+                .singleElement()
+                .asString()
+                .startsWith(key);
+    }
 }
