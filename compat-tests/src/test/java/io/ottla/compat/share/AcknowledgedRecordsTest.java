@@ -113,10 +113,16 @@ class AcknowledgedRecordsTest extends OnQueueBroker {
         queue.append(1);
         ShareFetchRequestData renewal = worker.fetchAfter(0, 9, RENEW).setIsRenewAck(true);
 
-        assertThat(worker.errorOf(renewal)).isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(worker.take(
-                        renewal.setMaxBytes(0).setMinBytes(0).setMaxRecords(0).setMaxWaitMs(0)))
-                .isEmpty();
+        renewal.setMaxBytes(0).setMinBytes(0).setMaxRecords(0).setMaxWaitMs(0);
+
+        assertThat(List.of(
+                        renewal.duplicate().setMaxBytes(1),
+                        renewal.duplicate().setMinBytes(1),
+                        renewal.duplicate().setMaxRecords(1),
+                        renewal.duplicate().setMaxWaitMs(1)))
+                .map(request -> Errors.forCode(worker.send(request).errorCode()))
+                .containsOnly(Errors.INVALID_REQUEST);
+        assertThat(worker.take(renewal)).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ottla.compat.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,6 +90,29 @@ class ShareGroupAdminTest extends OnShareGroup {
         assertThat(stored(first())).isNotNull();
         assertThat(stored(beyond)).isNull();
         assertThat(stored(ofNoTopic)).isNull();
+    }
+
+    @Test
+    void anEmptyIdOrAnOddListOfPartitionsIsAnErrorOnlyInKafka() {
+        Clients.get(startAt(0));
+
+        assertThat(List.of(errorOfDescribing("", 0), errorOfDescribing(name), errorOfDescribing(name, -1)))
+                .containsOnly(broker.target().kind() == TargetKind.OTTLA ? Errors.NONE : Errors.UNKNOWN_SERVER_ERROR);
+    }
+
+    private Errors errorOfDescribing(String groupId, Integer... partitions) {
+        var topic = new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic()
+                .setTopicName(name)
+                .setPartitions(List.of(partitions));
+        var group = new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup()
+                .setGroupId(groupId)
+                .setTopics(List.of(topic));
+        try (ShareConnection connection = new ShareConnection(broker.target())) {
+            var response = (DescribeShareGroupOffsetsResponseData) connection
+                    .ask(1, new DescribeShareGroupOffsetsRequestData().setGroups(List.of(group)))
+                    .data();
+            return Errors.forCode(response.groups().getFirst().errorCode());
+        }
     }
 
     @Test

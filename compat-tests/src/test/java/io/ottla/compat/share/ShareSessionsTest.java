@@ -3,6 +3,7 @@ package io.ottla.compat.share;
 import static io.ottla.compat.share.RawWorker.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,17 @@ class ShareSessionsTest extends OnQueueBroker {
             assertThat(worker.errorOf(worker.fetch().setMemberId(memberId))).isEqualTo(Errors.INVALID_REQUEST);
         }
         assertThat(worker.errorOf(worker.fetch())).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aNegativeLimitOfBytesIsAnErrorOnlyInKafka() {
+        RawWorker worker = queue.worker().open(0);
+        queue.append(1);
+
+        assertThat(worker.take(worker.fetch(0).setMaxBytes(0))).isEmpty();
+        assertThat(worker.errorOf(worker.fetch(0).setMaxBytes(-1)))
+                .isEqualTo(broker.target().kind() == TargetKind.OTTLA ? Errors.NONE : Errors.UNKNOWN_SERVER_ERROR);
+        assertThat(worker.take()).containsExactly("0-0 x1");
     }
 
     @Test

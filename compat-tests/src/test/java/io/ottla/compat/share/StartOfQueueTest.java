@@ -3,11 +3,14 @@ package io.ottla.compat.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** The first record that a share group gets. */
@@ -33,6 +36,25 @@ class StartOfQueueTest extends OnQueueBroker {
         }
 
         assertThat(queue.worker().take()).containsExactly("1-2 x1");
+    }
+
+    @Test
+    void withoutAYoungRecordOttlaStartsAtTheEndAndKafkaWaits() {
+        queue.set("share.auto.offset.reset", "by_duration:PT1H");
+        queue.appendTo(0, 1, System.currentTimeMillis() - Duration.ofHours(2).toMillis());
+        RawWorker worker = queue.worker();
+        if (broker.target().kind() == TargetKind.OTTLA) {
+            worker.open(0);
+        } else {
+            Await.until(
+                    WorkQueue.SOON,
+                    () -> "the error",
+                    () -> worker.errorOf(worker.fetch(0)) == Errors.OFFSET_NOT_AVAILABLE);
+        }
+
+        queue.appendTo(0, 1, System.currentTimeMillis());
+
+        assertThat(worker.take()).containsExactly("1-1 x1");
     }
 
     @Test

@@ -20,6 +20,7 @@ class MissingFeaturesTest {
         "replica.selector.class, a.B",
         "group.consumer.assignors, a.B",
         "group.share.assignors, a.B",
+        "group.share.assignors, 'simple,a.B'",
         "group.share.persister.class.name, a.B",
         "group.share.dlq.manager.class.name, a.B",
         "group.streams.assignors, a.B",

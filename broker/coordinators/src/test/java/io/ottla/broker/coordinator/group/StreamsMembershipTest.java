@@ -30,6 +30,22 @@ class StreamsMembershipTest {
     }
 
     @Test
+    void aSecondMemberIsToldThatItsTasksWaitForTheAssignmentInterval() {
+        scene.configure("assignment.interval.ms", "1000");
+        scene.join("a");
+        StreamsThread second = scene.join("b");
+
+        assertThat(second.statuses())
+                .singleElement()
+                .asString()
+                .startsWith("5 ")
+                .endsWith("interval.");
+
+        scene.run.advance(1_000);
+        assertThat(second.statuses()).isEmpty();
+    }
+
+    @Test
     void aTaskThatMovesStaysWithItsOwnerAsAStandby() {
         scene.configure("num.standby.replicas", "1");
         StreamsThread first = scene.join("a");

@@ -45,6 +45,21 @@ class StreamsOffsetsTest {
     }
 
     @Test
+    void onlyTheCurrentEpochCommitsATopicThatTheTopologyDoesNotRead() {
+        StreamsThread first = scene.join("a");
+        int old = first.epoch;
+        StreamsScene.settle(first, scene.join("b"));
+
+        assertThat(commit(9, "a", old, "changelog", 0)).isEqualTo("STALE_MEMBER_EPOCH");
+        assertThat(commit(9, "a", first.epoch, "changelog", 0)).isInstanceOf(OffsetCommitResponse.class);
+    }
+
+    @Test
+    void aMemberCannotCommitInAVersionWithoutMemberEpochs() {
+        assertThat(commit(8, "a", scene.join("a").epoch, "input", 0)).isEqualTo("UNSUPPORTED_VERSION");
+    }
+
+    @Test
     void anEmptyGroupChangesItsProtocolAndKeepsItsOffsets() {
         StreamsThread member = scene.join("a");
         commit("a", member.epoch, 0);
@@ -89,14 +104,18 @@ class StreamsOffsetsTest {
     }
 
     private Object commit(String memberId, int epoch, int partition) {
+        return commit(9, memberId, epoch, "input", partition);
+    }
+
+    private Object commit(int version, String memberId, int epoch, String topic, int partition) {
         return scene.run.ask(
-                9,
+                version,
                 new OffsetCommitRequest()
                         .groupId(StreamsScene.GROUP)
                         .memberId(memberId)
                         .generationIdOrMemberEpoch(epoch)
                         .topics(List.of(new OffsetCommitRequestTopic()
-                                .name("input")
+                                .name(topic)
                                 .partitions(List.of(new OffsetCommitRequestPartition().partitionIndex(partition))))));
     }
 

@@ -97,4 +97,19 @@ class StreamsTopicsTest {
                 .endsWith("expected 3, found 2");
         assertThat(member.tasks).isEqualTo(Tasks.NONE);
     }
+
+    @Test
+    void aDeletedInputLeavesTheListOfEndpoints() {
+        Uuid input = scene.run.createTopic("input", 2);
+        scene.run.createTopic("changelog", 2);
+        StreamsThread holder = scene.join("a");
+        assertThat(holder.routes).hasSize(2);
+
+        scene.run.deleteTopic(input);
+
+        var answer = new StreamsThread(scene, "b", "b", null).beat();
+        assertThat(answer.partitionsByUserEndpoint())
+                .hasSize(2)
+                .allMatch(endpoint -> endpoint.activePartitions().isEmpty());
+    }
 }

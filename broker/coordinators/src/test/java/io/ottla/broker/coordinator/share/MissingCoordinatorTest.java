@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -43,12 +44,17 @@ class MissingCoordinatorTest {
         stored.createStateTopic();
         stored.resign();
         initialize(0);
+        stored.states.read(stored.key(0), 0, answer -> answers.add(answer.error()));
+        stored.states.write(
+                stored.key(0), new StateWrite(1, 0, 0, 0, List.of()), answer -> answers.add(answer.error()));
+        stored.states.summary(stored.key(0), answer -> answers.add(answer.error()));
+        stored.states.delete(stored.key(0), answer -> answers.add(answer.error()));
 
         stored.broker.advance(12_000);
         assertThat(answers).isEmpty();
 
         stored.broker.advance(12_000);
-        assertThat(answers).containsExactly(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(answers).hasSize(5).containsOnly(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     @Test

@@ -165,6 +165,8 @@ class FindCoordinatorHandlerTest {
         "6, 2, :AAAAAAAAAAcAAAAAAAAABw:0",
         "6, 2, group:AAAAAAAAAAcAAAAAAAAABw:",
         "6, 2, group:topic:0",
+        "6, 2, group:0",
+        "6, 2, ''",
         "6, 3, key"
     })
     void invalidKeysAreRefusedAndCreateNoTopic(int version, byte keyType, String key) {

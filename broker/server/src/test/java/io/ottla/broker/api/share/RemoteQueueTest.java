@@ -7,8 +7,10 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.tier.read.RemoteSide;
+import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +36,17 @@ class RemoteQueueTest {
 
         assertThat(worker.acquired()).containsExactly(acquired);
         assertThat(Records.values(worker.answers().getFirst().records())).endsWith("1:b", "2:c");
+    }
+
+    @Test
+    void aNewLeaderEndsTheWaitForTheDownload() {
+        queue.append(0, "a");
+        remote.moveAll(SimulatedQueue.TOPIC, 0);
+        SimulatedQueue.Worker worker = queue.worker(0).fetch();
+        assertThat(worker.waits()).isTrue();
+
+        queue.broker.elect(queue.topicId, 0, 2);
+
+        assertThat(worker.fetchError()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 }

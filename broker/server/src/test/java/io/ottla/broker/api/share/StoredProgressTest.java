@@ -42,6 +42,18 @@ class StoredProgressTest {
     }
 
     @Test
+    void workersThatComeDuringTheReadWaitForIt() {
+        states.hold();
+        List<Worker> workers = List.of(holderOfOne(), holderOfOne());
+        assertThat(workers).allMatch(Worker::waits);
+
+        queue.letStatesAnswer();
+
+        assertThat(workers).flatMap(Worker::acquired).containsExactlyInAnyOrder("0:0-0 x1", "0:1-1 x1");
+        assertThat(states.readEpochs).hasSize(1);
+    }
+
+    @Test
     void aFetchOutwaitsAMissingCoordinator() {
         states.error = ErrorCode.COORDINATOR_NOT_AVAILABLE;
         assertThat(queue.worker(0).fetch(request -> request.maxWaitMs(0)).answers())

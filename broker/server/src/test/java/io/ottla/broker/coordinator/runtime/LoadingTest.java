@@ -119,6 +119,21 @@ class LoadingTest {
         assertThat(again.ask(new Command.Read("monday"))).isEqualTo("rain");
     }
 
+    /** The checksum is right, so the record is no accident of the disk. */
+    @Test
+    void aRecordThatCannotBeDecodedStopsTheCoordinator() {
+        DiaryBroker diaries = DiaryBroker.start();
+        diaries.ask(new Command.Write("monday", "rain"));
+        EncodedRecord record =
+                EncodedRecord.of(Diary.written("monday", "hail").record().orElseThrow());
+        append(
+                diaries,
+                new BatchBuilder().append(1, record.key(), record.value().limit(5)),
+                AppendOrigin.COORDINATOR);
+
+        assertThat(diaries.restart().ask(new Command.Read("monday"))).isEqualTo("NOT_COORDINATOR");
+    }
+
     @Test
     void damagedRecordsAreSkipped() throws IOException {
         DiaryBroker diaries = DiaryBroker.start();

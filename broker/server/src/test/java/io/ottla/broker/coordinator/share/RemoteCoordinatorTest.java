@@ -154,6 +154,14 @@ class RemoteCoordinatorTest {
     }
 
     @Test
+    void aNegativePartitionIsAnInvalidRequest() {
+        states.initialize(stored.key(-1), 1, 0, answers::add);
+        serve();
+
+        assertThat(answers).extracting(StateAnswer::error).containsExactly(ErrorCode.INVALID_REQUEST);
+    }
+
+    @Test
     void aReplacementTakesEffectOnce() {
         SharePartitionKey key = stored.key(1);
         stored.initialize(1, 2, 9);

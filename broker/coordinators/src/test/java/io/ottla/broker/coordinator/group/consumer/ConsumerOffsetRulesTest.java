@@ -6,7 +6,11 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.group.ConsumerGroupMemberMetadataKey;
+import io.ottla.wire.record.group.ConsumerGroupMemberMetadataValue;
+import io.ottla.wire.record.group.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +55,19 @@ class ConsumerOffsetRulesTest {
         assertThat(commit("a", 2, 9, false, 2)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
         assertThat(commit("a", 4, 9, false, 0)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
         assertThat(commit("b", 2, 9, false, 2)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+    }
+
+    @Test
+    void aClassicMemberFollowsTheSameRulesWithItsOwnError() {
+        script.coordinator.apply(GroupEvent.stored(
+                new ConsumerGroupMemberMetadataKey().groupId("g").memberId("a"),
+                new ConsumerGroupMemberMetadataValue().classicMemberMetadata(new ClassicMemberMetadata()),
+                0));
+
+        assertThat(commit("a", 2, 8, false, 0)).isEqualTo(ErrorCode.NONE);
+        assertThat(commit("a", 1, 8, false, 0)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commit("a", 2, 8, false, 2)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commit("a", 4, 8, false, 0)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
     }
 
     @Test

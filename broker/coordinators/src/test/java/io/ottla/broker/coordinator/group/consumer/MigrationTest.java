@@ -17,6 +17,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.WireWriter;
+import io.ottla.wire.message.ConsumerProtocolAssignment;
 import io.ottla.wire.message.ConsumerProtocolSubscription;
 import io.ottla.wire.message.HeartbeatRequest;
 import io.ottla.wire.message.HeartbeatResponse;
@@ -37,6 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests how groups with members are converted between the classic and the consumer protocol.
@@ -60,7 +63,11 @@ class MigrationTest {
         for (int partition = 0; partition < 4; partition++) {
             all.put(TestTopics.id("foo"), partition, 0);
         }
-        ByteBuffer assignment = ClassicPartitions.write(all.build(), 1, coordinator.topics());
+        classicGroup(
+                generation, protocolType, instanceId, ClassicPartitions.write(all.build(), 1, coordinator.topics()));
+    }
+
+    private void classicGroup(int generation, String protocolType, String instanceId, ByteBuffer assignment) {
         GroupMetadataValue value = new GroupMetadataValue()
                 .protocolType(protocolType)
                 .generation(generation)
@@ -343,6 +350,42 @@ class MigrationTest {
             -- topic foo has 4
             new@0: GROUP_ID_NOT_FOUND
             """);
+    }
+
+    @Test
+    void aGroupWithAnUnreadableAssignmentIsNotConverted() {
+        classicGroup(7, "consumer", null, ByteBuffer.wrap(new byte[] {0, 1, 9}));
+
+        assertStaysClassic();
+    }
+
+    @Test
+    void aGroupWithDataOfACustomAssignorIsNotConverted() {
+        var assignment = new ConsumerProtocolAssignment().userData(ByteBuffer.allocate(1));
+        ByteBuffer bytes = ByteBuffer.allocate(2 + assignment.size(1)).putShort((short) 1);
+        assignment.write(new WireWriter(bytes), 1);
+        classicGroup(7, "consumer", null, bytes.flip());
+
+        assertStaysClassic();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISABLED", "DOWNGRADE"})
+    void aGroupIsNotConvertedUnlessThePolicyAllowsUpgrades(MigrationPolicy policy) {
+        ConsumerGroupSettings usual = TestCoordinator.SETTINGS;
+        coordinator = new TestCoordinator(
+                new ConsumerGroupSettings(
+                        usual.maxSize(), usual.assignors(), usual.regexRefreshIntervalMs(), policy, usual.classic()),
+                TestCoordinator.TIMING);
+        script = new Script(coordinator).topic("foo", 4);
+        classicGroup(7, "consumer");
+
+        assertStaysClassic();
+    }
+
+    private void assertStaysClassic() {
+        assertThat(script.join("new", "foo").transcript()).endsWith("new@0: GROUP_ID_NOT_FOUND\n");
+        assertThat(coordinator.classicGroups().find("g")).isPresent();
     }
 
     @Test
