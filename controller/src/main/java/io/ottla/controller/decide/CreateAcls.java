@@ -16,11 +16,17 @@ import java.util.Set;
 /**
  * Controller command: adds ACLs. Each ACL succeeds or fails by itself. All new ACLs become visible together. Adding an
  * existing ACL succeeds, and changes nothing.
+ *
+ * @param checksHosts false to store any host, as release 1.3.0 and Kafka before 4.4 do
  */
-public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiError>>> {
+public record CreateAcls(List<Acl> acls, boolean checksHosts) implements Command<List<Optional<ApiError>>> {
 
     public CreateAcls {
         acls = List.copyOf(acls);
+    }
+
+    public CreateAcls(List<Acl> acls) {
+        this(acls, true);
     }
 
     /** The reply has an entry for each ACL, in the same order: the error, or empty for success. */
@@ -29,8 +35,11 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
         List<Optional<ApiError>> outcomes = new ArrayList<>();
         List<VersionedRecord> records = new ArrayList<>();
         Set<Acl> added = new HashSet<>();
+        boolean allowsRanges =
+                MetadataVersion.allowsAclsOfAddressRanges(input.version().level());
         for (Acl acl : acls) {
-            Optional<ApiError> refusal = refusalOf(acl).or(() -> refusalOfHost(acl.host(), input.version()));
+            Optional<ApiError> refusal =
+                    refusalOf(acl).or(() -> checksHosts ? refusalOfHost(acl.host(), allowsRanges) : Optional.empty());
             outcomes.add(refusal);
             if (refusal.isEmpty() && !input.image().security().acls().contains(acl) && added.add(acl)) {
                 records.add(new VersionedRecord(acl.toRecord(Ids.random(input.random())), 0));
@@ -65,8 +74,9 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
                 : Optional.empty();
     }
 
-    private static Optional<ApiError> refusalOfHost(String host, MetadataVersion version) {
-        if (host.contains("/") && !MetadataVersion.allowsAclsOfAddressRanges(version.level())) {
+    /** The error of a host that a new ACL must not have. */
+    public static Optional<ApiError> refusalOfHost(String host, boolean allowsRanges) {
+        if (host.contains("/") && !allowsRanges) {
             return Optional.of(
                     new ApiError(
                             ErrorCode.UNSUPPORTED_VERSION,

@@ -5,6 +5,7 @@ import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.AssignReplicasToDirsRequest;
 import io.ottla.wire.message.BrokerHeartbeatRequest;
+import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.CreatePartitionsRequest;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.DescribeClusterRequest;
@@ -61,6 +62,10 @@ public final class PrivateTags {
     /** Names the brokers that have just answered the sender. */
     @CarriedBy(BrokerHeartbeatRequest.class)
     public static final int ANSWERING = 15_005;
+
+    /** Stores the hosts of ACLs as they are, for declared ACLs and for the copies of a mirror. */
+    @CarriedBy(CreateAclsRequest.class)
+    public static final int UNCHECKED_HOSTS = 15_000;
 
     /** Lets a mirror add the partitions that its source has added. */
     @CarriedBy(CreatePartitionsRequest.class)

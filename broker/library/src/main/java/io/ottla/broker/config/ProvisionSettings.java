@@ -5,6 +5,8 @@ import io.ottla.broker.provision.format.TopicList;
 import io.ottla.broker.provision.format.WrongDeclarationException;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.InvalidConfigException;
 import java.nio.file.Files;
@@ -72,11 +74,23 @@ public final class ProvisionSettings {
                     OttlaKeys.PROVISION_FILES,
                     "a single node cannot give ACLs to an authorizer from a plug-in; use 'ottla apply'");
         }
+        if (!ForeignClasses.hasAuthorizer(given)) {
+            inFiles.users().forEach(this::warnOfHosts);
+        }
         for (String entry : TopicList.entries(given.getOrDefault(OttlaKeys.PROVISION_TOPICS, ""), ",")) {
             add(TopicList.topic(OttlaKeys.PROVISION_TOPICS, entry));
         }
         addFromVariable();
         return new Declared(List.copyOf(topics.values()), inFiles.users(), inFiles.groups());
+    }
+
+    private void warnOfHosts(Declared.User user) {
+        user.acls().orElse(List.of()).stream()
+                .map(Acl::host)
+                .distinct()
+                .filter(host -> !Hosts.matchesAnyClient(host))
+                .forEach(host -> warnings.accept(user.place() + ": an ACL with the host " + LogText.quoted(host)
+                        + " allows and denies nothing, since that is neither *, an IP address nor a valid range"));
     }
 
     private Declared inFiles() {

@@ -1,5 +1,6 @@
 package io.ottla.broker.provision;
 
+import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.provision.plan.Change;
@@ -8,6 +9,7 @@ import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.access.Hosts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,16 +72,27 @@ public final class Additions {
             return problems;
         }
         List<Change> made = new ArrayList<>();
-        problems.addAll(Steps.make(brokers, possible, change -> {
+        problems.addAll(Steps.makeAtStart(brokers, possible, change -> {
             made.add(change);
             LOG.info("As declared: {}", LogText.printable(change.text()));
         }));
+        warnOfEarlyRanges(brokers, made);
         List<Change> rest = plan(brokers).changes();
         // Also beside lasting problems: during their long pause, an operator could delete what was never seen.
         if (problems.isEmpty() ? !rest.isEmpty() : rest.stream().anyMatch(made::contains)) {
             problems.add(new Problem(ALL, "the changes have yet to reach this broker", true));
         }
         return problems;
+    }
+
+    private static void warnOfEarlyRanges(BrokerCalls brokers, List<Change> made) throws IOException {
+        boolean hasRange = made.stream()
+                .anyMatch(change -> change instanceof Change.AddAcl addition
+                        && Hosts.isRange(addition.acl().host()));
+        if (hasRange && !Acls.allowsRanges(brokers)) {
+            LOG.warn("A declared ACL has an address range, but metadata.version is below 4.4-IV1."
+                    + " Nodes of Kafka before 4.4 ignore the range");
+        }
     }
 
     private Plan plan(BrokerCalls brokers) throws IOException {

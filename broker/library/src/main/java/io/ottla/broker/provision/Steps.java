@@ -48,17 +48,25 @@ public final class Steps {
             ErrorCode.TOPIC_ALREADY_EXISTS,
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 
+    private enum Purpose {
+        CHECK,
+        REQUEST,
+        START
+    }
+
     private final BrokerCalls brokers;
+    private final Purpose purpose;
     private final boolean validateOnly;
 
-    private Steps(BrokerCalls brokers, boolean validateOnly) {
+    private Steps(BrokerCalls brokers, Purpose purpose) {
         this.brokers = brokers;
-        this.validateOnly = validateOnly;
+        this.purpose = purpose;
+        this.validateOnly = purpose == Purpose.CHECK;
     }
 
     /** Returns the changes that the cluster would refuse. The protocol has no such check for ACLs and passwords. */
     public static Map<Change, Problem> check(BrokerCalls brokers, List<Change> changes) throws IOException {
-        Steps steps = new Steps(brokers, true);
+        Steps steps = new Steps(brokers, Purpose.CHECK);
         Map<Change, Problem> refused = new LinkedHashMap<>();
         for (List<Change> stage : byStage(changes)) {
             refused.putAll(steps.refusedOf(stage));
@@ -73,9 +81,18 @@ public final class Steps {
      */
     public static List<Problem> make(BrokerCalls brokers, List<Change> changes, Consumer<Change> made)
             throws IOException {
-        Steps steps = new Steps(brokers, false);
+        return new Steps(brokers, Purpose.REQUEST).makeAll(changes, made);
+    }
+
+    /** Like {@link #make}, but an ACL may have any host. Release 1.3.0 has started with such settings, so they stay valid. */
+    static List<Problem> makeAtStart(BrokerCalls brokers, List<Change> changes, Consumer<Change> made)
+            throws IOException {
+        return new Steps(brokers, Purpose.START).makeAll(changes, made);
+    }
+
+    private List<Problem> makeAll(List<Change> changes, Consumer<Change> made) throws IOException {
         for (List<Change> stage : byStage(changes)) {
-            Map<Change, Problem> refused = steps.refusedOf(stage);
+            Map<Change, Problem> refused = refusedOf(stage);
             stage.stream().filter(change -> !refused.containsKey(change)).forEach(made);
             if (!refused.isEmpty()) {
                 return List.copyOf(refused.values());
@@ -128,7 +145,11 @@ public final class Steps {
             case ADD_DENIAL, ADD_GRANT -> {
                 var acls =
                         as(Change.AddAcl.class, stage).map(Change.AddAcl::acl).toList();
-                yield validateOnly ? List.of() : Acls.create(brokers, acls);
+                yield switch (purpose) {
+                    case CHECK -> List.of();
+                    case REQUEST -> Acls.create(brokers, acls);
+                    case START -> Acls.createWithAnyHost(brokers, acls);
+                };
             }
             case REMOVE_GRANT, REMOVE_DENIAL -> {
                 var acls = as(Change.RemoveAcl.class, stage)

@@ -2,6 +2,9 @@ package io.ottla.broker.peer.client;
 
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclFilter;
+import io.ottla.controller.access.Hosts;
+import io.ottla.controller.decide.CreateAcls;
+import io.ottla.controller.image.MetadataVersion;
 import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.CreateAclsRequest.AclCreation;
 import io.ottla.wire.message.CreateAclsResponse;
@@ -13,7 +16,11 @@ import io.ottla.wire.message.DescribeAclsRequest;
 import io.ottla.wire.message.DescribeAclsResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Lists, creates and deletes ACLs. A cluster without an authorizer answers with SECURITY_DISABLED. */
 public final class Acls {
@@ -50,11 +57,44 @@ public final class Acls {
 
     /** Returns a reply for each ACL, in their order. An ACL that exists is no error. */
     public static List<Reply<Void>> create(BrokerCalls brokers, List<Acl> acls) throws IOException {
+        return create(brokers, acls, UnaryOperator.identity());
+    }
+
+    /**
+     * Like {@link #create}, but Ottla's controller also stores an invalid host, and a range at any {@code metadata.version}.
+     * An ACL with an invalid host matches no client, and still closes a resource that is open without ACLs.
+     */
+    public static List<Reply<Void>> createWithAnyHost(BrokerCalls brokers, List<Acl> acls) throws IOException {
+        return create(brokers, acls, UncheckedHostsField::addTo);
+    }
+
+    /** Tells if the cluster's {@code metadata.version} has address ranges. */
+    public static boolean allowsRanges(BrokerCalls brokers) throws IOException {
+        return Nodes.versions(brokers).finalizedFeatures().stream()
+                .anyMatch(feature -> feature.name().equals(MetadataVersion.FEATURE)
+                        && MetadataVersion.allowsAclsOfAddressRanges(feature.maxVersionLevel()));
+    }
+
+    /**
+     * Foresees the ACLs that the controller would refuse for their hosts, each with the reason. The protocol has no such
+     * check. A plug-in that stores ACLs by itself may accept them.
+     */
+    public static Map<Acl, String> refusalsOfHosts(BrokerCalls brokers, Collection<Acl> acls) throws IOException {
+        boolean allowsRanges = acls.stream().noneMatch(acl -> Hosts.isRange(acl.host())) || allowsRanges(brokers);
+        Map<Acl, String> reasons = new LinkedHashMap<>();
+        for (Acl acl : acls) {
+            CreateAcls.refusalOfHost(acl.host(), allowsRanges).ifPresent(error -> reasons.put(acl, error.message()));
+        }
+        return reasons;
+    }
+
+    private static List<Reply<Void>> create(
+            BrokerCalls brokers, List<Acl> acls, UnaryOperator<CreateAclsRequest> marking) throws IOException {
         List<Reply<Void>> replies = new ArrayList<>();
         for (List<Acl> some : Parts.ofAtMost(ACLS_OF_REQUEST_MAX, acls)) {
             var request = new CreateAclsRequest()
                     .creations(some.stream().map(Acls::creation).toList());
-            brokers.askOnce(BrokerCalls.ANY, request, CreateAclsResponse.class)
+            brokers.askOnce(BrokerCalls.ANY, marking.apply(request), CreateAclsResponse.class)
                     .results()
                     .forEach(each -> replies.add(Reply.of(each.errorCode(), each.errorMessage())));
         }

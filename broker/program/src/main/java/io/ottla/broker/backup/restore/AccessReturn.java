@@ -6,7 +6,6 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
@@ -15,7 +14,6 @@ import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.controller.image.MetadataVersion;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,17 +59,11 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
     private void requireRanges(List<Acl> acls) throws IOException {
         Optional<Acl> withRange =
                 acls.stream().filter(acl -> Hosts.isRange(acl.host())).findFirst();
-        if (withRange.isPresent() && !allowsRanges()) {
+        if (withRange.isPresent() && !Acls.allowsRanges(brokers)) {
             throw new LastingException(
                     "the point has ACLs with address ranges, such as '" + AclWords.of(withRange.get())
                             + "'. These need metadata.version 4.4-IV1 in this cluster, so raise it first");
         }
-    }
-
-    private boolean allowsRanges() throws IOException {
-        return Nodes.versions(brokers).finalizedFeatures().stream()
-                .anyMatch(feature -> feature.name().equals(MetadataVersion.FEATURE)
-                        && MetadataVersion.allowsAclsOfAddressRanges(feature.maxVersionLevel()));
     }
 
     /** Older clusters have stored invalid hosts, such as 10.0.0.0/33. These match no client, so they may be left out. */

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.peer.client.UncheckedHostsField;
 import io.ottla.broker.security.audit.AclLines;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.security.audit.AuditedController;
@@ -69,7 +70,7 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
         }
         AuditedController.of(controller, context)
                 .submit(
-                        new CreateAcls(acls),
+                        new CreateAcls(acls, !UncheckedHostsField.isIn(request)),
                         new ControllerAnswer<>(
                                 responder,
                                 CreateAclsHandler::response,
