@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     public JsonObject preview(Fields wish) throws IOException, Refusal {
         Edit edit = Edit.in(wish);
         new Operator(client).requireAlterOnCluster();
+        checkHosts(edit);
         Set<Acl> present = present();
         if (!present.containsAll(edit.removed())) {
             throw Refusal.notFound("an ACL that is to be removed does not exist");
@@ -89,13 +91,38 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
                 }
             }
         }
-        for (Reply<Void> reply : Acls.create(client, edit.added())) {
-            Refusal.check("an ACL was not added", reply);
-        }
+        checkHosts(edit);
+        // A plug-in's verdict on a host cannot be foreseen, and a grant must not arrive without the denial that limits
+        // it.
+        Map<Boolean, List<Acl>> byDoubt = edit.added().stream()
+                .collect(Collectors.partitioningBy(acl -> policy.isEmpty() && isRefusableDenial(acl)));
+        add(byDoubt.get(true));
+        add(byDoubt.get(false));
         for (Reply<Void> reply : Acls.delete(client, edit.removed())) {
             Refusal.check("an ACL was not removed", reply);
         }
         return edit.toJson();
+    }
+
+    /** The controller would add the other ACLs of the edit, even a grant without the denial that limits it. */
+    private void checkHosts(Edit edit) throws IOException, Refusal {
+        if (policy.isPresent()) {
+            Optional<String> reason =
+                    Acls.refusalsOfHosts(client, edit.added()).values().stream().findFirst();
+            if (reason.isPresent()) {
+                throw Refusal.wrong(reason.get());
+            }
+        }
+    }
+
+    private static boolean isRefusableDenial(Acl acl) {
+        return acl.permissionType() == Acl.DENY && (Hosts.isRange(acl.host()) || !Hosts.isValid(acl.host()));
+    }
+
+    private void add(List<Acl> acls) throws IOException, Refusal {
+        for (Reply<Void> reply : Acls.create(client, acls)) {
+            Refusal.check("an ACL was not added", reply);
+        }
     }
 
     private Set<Acl> present() throws IOException, Refusal {
