@@ -18,6 +18,7 @@ import io.ottla.broker.provision.plan.Found;
 import io.ottla.broker.provision.plan.Leftovers;
 import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
+import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -38,6 +39,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,9 +71,28 @@ public final class Survey {
             return plan;
         }
         AclRisks risks = new AclRisks(plan, found.acls());
+        List<Problem> refusals = refusalsOfHosts(plan);
+        // Only Ottla's own authorizer tells a standing. Any other may have its own rules for hosts.
         return StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
-                .map(risks::asHarms)
-                .orElseGet(risks::asNotes);
+                .map(author -> risks.asHarms(author).withErrors(refusals))
+                .orElseGet(() -> risks.asNotes()
+                        .withNotes(refusals.stream()
+                                .map(refusal -> "the authorizer may refuse or ignore an ACL: " + refusal.text())
+                                .distinct()
+                                .toList()));
+    }
+
+    private List<Problem> refusalsOfHosts(Plan plan) throws IOException {
+        Map<Acl, String> places = new LinkedHashMap<>();
+        for (Change change : plan.changes()) {
+            if (change instanceof Change.AddAcl addition) {
+                places.put(addition.acl(), addition.place());
+            }
+        }
+        return Acls.refusalsOfHosts(brokers, places.keySet()).entrySet().stream()
+                .map(refusal -> new Problem(places.get(refusal.getKey()), refusal.getValue(), false))
+                .distinct()
+                .toList();
     }
 
     /** @param unread gets a note if a broker does not tell its listeners' mechanisms */

@@ -39,6 +39,10 @@ public record Plan(
                 Stream.concat(notes.stream(), more.stream()).toList());
     }
 
+    public Plan withErrors(List<Problem> more) {
+        return new Plan(changes, Stream.concat(errors.stream(), more.stream()).toList(), harms, mismatches, notes);
+    }
+
     /** Leaves out the passwords that their users have already. Setting one again would end its user's connections. */
     public Plan withoutPasswords(Predicate<Password> isStored) {
         List<Change> left = changes.stream()
