@@ -1,9 +1,12 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
 import java.io.IOException;
 import java.util.Collection;
@@ -43,17 +46,48 @@ final class AclCopies {
     }
 
     private static void copy(Round round, Collection<String> topics) throws IOException {
-        Set<Acl> missing = new LinkedHashSet<>(ofSource(round.source, topics));
-        missing.removeAll(Set.copyOf(all(round.own, "here")));
+        Map<Boolean, List<Acl>> byValidity = missingHere(round, ofSource(round.source, topics)).stream()
+                .collect(Collectors.partitioningBy(acl -> Hosts.isValid(acl.host())));
         // This cluster may refuse a denial, as for an address range. The grants that the denial limits must then wait.
-        Map<Boolean, List<Acl>> byDenial =
-                missing.stream().collect(Collectors.partitioningBy(acl -> acl.permissionType() == Acl.DENY));
-        create(round.own, byDenial.get(true));
-        create(round.own, byDenial.get(false));
+        Map<Boolean, List<Acl>> byDenial = byValidity.get(true).stream()
+                .collect(Collectors.partitioningBy(acl -> acl.permissionType() == Acl.DENY));
+        check(Acls.create(round.own, byDenial.get(true)));
+        check(Acls.create(round.own, byDenial.get(false)));
+        // An older source has stored any host. Such an ACL matches no client, but closes its resource.
+        check(Acls.createWithAnyHost(round.own, byValidity.get(false)));
     }
 
-    private static void create(BrokerCalls brokers, List<Acl> acls) throws IOException {
-        for (Reply<Void> created : Acls.create(brokers, acls)) {
+    /**
+     * Notes a problem if this cluster would refuse an address range of these ACLs.
+     *
+     * @return a warning if the source may ignore a range that takes effect here
+     */
+    static Optional<String> checkRanges(Round round, List<Acl> ofSource) throws IOException {
+        List<Acl> ranges = missingHere(round, ofSource).stream()
+                .filter(acl -> Hosts.isRange(acl.host()))
+                .toList();
+        // A plug-in may store ranges by itself, at any metadata.version.
+        if (AccessKeys.standardPolicy(round.view.brokerConfigs().given()).isPresent()) {
+            Acls.refusalsOfHosts(round.own, ranges).values().stream()
+                    .findFirst()
+                    .ifPresent(round::problem);
+        }
+        if (ranges.isEmpty() || Acls.allowsRanges(round.source)) {
+            return Optional.empty();
+        }
+        Set<String> hosts = ranges.stream().map(Acl::host).collect(Collectors.toCollection(TreeSet::new));
+        return Optional.of("these address ranges in ACLs have no effect in Kafka before 4.4, but take effect here: "
+                + Names.shown(hosts) + ". At the source, remove the ACLs that you do not want.");
+    }
+
+    private static Set<Acl> missingHere(Round round, List<Acl> wanted) throws IOException {
+        Set<Acl> missing = new LinkedHashSet<>(wanted);
+        missing.removeAll(Set.copyOf(all(round.own, "here")));
+        return missing;
+    }
+
+    private static void check(List<Reply<Void>> replies) throws IOException {
+        for (Reply<Void> created : replies) {
             created.orThrow(reply -> "cannot create ACLs: " + reply.reason());
         }
     }
@@ -81,7 +115,7 @@ final class AclCopies {
                 : name.equals(Acl.WILDCARD) || topics.contains(name);
     }
 
-    static List<Acl> all(BrokerCalls brokers, String where) throws IOException {
+    private static List<Acl> all(BrokerCalls brokers, String where) throws IOException {
         return Acls.all(brokers).orThrow(reply -> "cannot read the ACLs " + where + ": " + reply.reason());
     }
 }

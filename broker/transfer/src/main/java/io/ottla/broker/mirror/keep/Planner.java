@@ -49,12 +49,21 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
             List<MirrorPlan.Reversal> reversals =
                     wish.reverses() ? new ReversalPlanner(round, nowMs).plan(topics.keySet()) : List.of();
             checkNames(round, wish, topics.keySet());
+            List<Acl> acls = wish.acls() ? AclCopies.ofSource(source, topics.keySet()) : List.of();
+            List<String> warnings = new ArrayList<>();
+            if (wish.acls()) {
+                AclCopies.checkRanges(round, acls).ifPresent(warnings::add);
+            }
+            List<String> problems = round.problems();
+            if (problems.isEmpty()) {
+                warnings.addAll(warnings(round, choice, topics.keySet()));
+            }
             return new MirrorPlan(
                     metadata.clusterId(),
                     topics,
-                    wish.acls() ? users(topics.keySet()) : List.of(),
-                    round.problems(),
-                    round.problems().isEmpty() ? warnings(round, choice, topics.keySet()) : List.of(),
+                    acls.stream().map(Acl::principal).distinct().sorted().toList(),
+                    problems,
+                    warnings,
                     reversals);
         } catch (IOException | BoundedPattern.Unusable e) {
             return MirrorPlan.failed(e.getMessage());
@@ -139,14 +148,5 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
         return settings.getOrDefault("cleanup.policy", "").contains("compact")
                 && keptMs != null
                 && Long.parseLong(keptMs.strip()) < DELETE_RETENTION_MIN_MS;
-    }
-
-    private List<String> users(Set<String> topics) throws IOException {
-        AclCopies.all(own, "here");
-        return AclCopies.ofSource(source, topics).stream()
-                .map(Acl::principal)
-                .distinct()
-                .sorted()
-                .toList();
     }
 }
