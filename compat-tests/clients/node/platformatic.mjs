@@ -1,7 +1,8 @@
 // Tries the features of @platformatic/kafka with a broker.
 
 import { once } from 'node:events'
-import { bootstrap, expect, name, run, Skipped, soon, values } from './cases.mjs'
+import { readFileSync } from 'node:fs'
+import { bootstrap, expect, name, run, secure, Skipped, soon, values } from './cases.mjs'
 import { client, packageName } from './platformatic-version.mjs'
 
 const {
@@ -242,6 +243,26 @@ async function transactionAborted () {
   expect(['regretted', 'kept'], await read(created, 2, { isolationLevel: FetchIsolationLevels.READ_UNCOMMITTED }))
 }
 
+function login (feature, { user: username, password, token }) {
+  return {
+    'SASL PLAIN': { sasl: { mechanism: 'PLAIN', username, password } },
+    'SASL SCRAM': { sasl: { mechanism: 'SCRAM-SHA-256', username, password } },
+    'SASL OAUTHBEARER': { sasl: { mechanism: 'OAUTHBEARER', token } }
+  }[feature]
+}
+
+const secured = feature => async () => {
+  const { [feature]: broker, ca, identity, ownTopics, ...credentials } = secure()
+  const own = feature === 'mutual TLS' ? readFileSync(identity) : undefined
+  const tls = { ca: [readFileSync(ca)], cert: own, key: own }
+  const settings = { bootstrapBrokers: [broker], tls, ...login(feature, credentials) }
+  const created = (feature === 'TLS' ? '' : ownTopics) + name(feature.replace(' ', '-'))
+  await send(created, ['one', 'two'], { producer: { ...settings, autocreateTopics: true } })
+  const state = await member(created, created, {}, settings)
+  expect(['one', 'two'], await received(state, 2))
+  await state.consumer.close(true)
+}
+
 async function topics () {
   const created = await topic('deleted', 3)
   await withAdmin(async admin => {
@@ -321,6 +342,7 @@ await run(packageName, [
   ['commit, and continue from there', committed],
   ['classic group, round robin', group('classic')],
   ['consumer group', group('consumer')],
+  ...['TLS', 'mutual TLS', 'SASL PLAIN', 'SASL SCRAM', 'SASL OAUTHBEARER'].map(feature => [feature, secured(feature)]),
   ['admin: create, list and delete topics', topics],
   ['admin: describe topics', describedTopics],
   ['admin: add partitions', partitions],
