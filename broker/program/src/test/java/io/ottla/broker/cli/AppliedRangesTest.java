@@ -106,13 +106,13 @@ class AppliedRangesTest {
     }
 
     @Test
-    void moveCheckNotesTheRangesThatAnOlderKafkaIgnores() throws IOException {
+    void moveCheckNotesTheHostsThatChangeTheirMeaning() throws IOException {
         DeclaringUser admin = start(withoutRanges(folder, GUARDED));
-        store(site.broker, grant("10.0.0.0/8"), grant("10.0.0.0/33"));
+        store(site.broker, grant("10.0.0.0/8"), grant("10.0.0.0/33"), denial("fe80:0:0:0:0:0:0:1%2"));
 
         assertThat(CommandRun.of(MoveCheckProgram::new, "move-check", admin.address())
                         .out())
-                .contains("takes effect in Ottla", "10.0.0.0/8")
+                .contains("takes effect in Ottla", "10.0.0.0/8", "without the zone", "1%2")
                 .doesNotContain("10.0.0.0/33");
     }
 }

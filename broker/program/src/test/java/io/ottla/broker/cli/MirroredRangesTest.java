@@ -52,13 +52,14 @@ class MirroredRangesTest {
     }
 
     @Test
-    void allHostsOfAnOlderSourceAreCopiedWithAWarningAboutItsRanges() throws Exception {
+    void allHostsOfAnOlderSourceAreCopiedWithWarnings() throws Exception {
         Acl[] acls = {denial("10.0.0.0/33"), grant(""), grant("10.0.0.0/8"), grant("192.0.2.1")};
         try (MirrorSites sites = new MirrorSites(withoutRanges(folder, GUARDED), Map.of(), GUARDED)) {
             sites.source.create(TOPIC, Map.of());
             store(sites.source.broker, acls);
 
-            assertThat(sites.succeed(START)).contains("but take effect here: 10.0.0.0/8.");
+            assertThat(sites.succeed(START))
+                    .contains("but take effect here: '10.0.0.0/8'.", "deny nothing here: '', '10.0.0.0/33'.");
             assertThat(aclsOf(sites.mirror.broker)).containsExactlyInAnyOrder(acls);
         }
     }

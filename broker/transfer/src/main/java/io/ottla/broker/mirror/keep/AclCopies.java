@@ -9,6 +9,7 @@ import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,24 +61,39 @@ final class AclCopies {
     /**
      * Notes a problem if this cluster would refuse an address range of these ACLs.
      *
-     * @return a warning if the source may ignore a range that takes effect here
+     * @return warnings about the hosts that may mean something else here than at the source
      */
-    static Optional<String> checkRanges(Round round, List<Acl> ofSource) throws IOException {
-        List<Acl> ranges = missingHere(round, ofSource).stream()
-                .filter(acl -> Hosts.isRange(acl.host()))
-                .toList();
-        // A plug-in may store ranges by itself, at any metadata.version.
+    static List<String> checkHosts(Round round, List<Acl> ofSource) throws IOException {
+        Set<Acl> missing = missingHere(round, ofSource);
+        List<Acl> ranges =
+                missing.stream().filter(acl -> Hosts.isRange(acl.host())).toList();
+        List<String> warnings = new ArrayList<>();
+        // A plug-in may have its own forms of hosts, and store ranges at any metadata.version.
         if (AccessKeys.standardPolicy(round.view.brokerConfigs().given()).isPresent()) {
             Acls.refusalsOfHosts(round.own, ranges).values().stream()
                     .findFirst()
                     .ifPresent(round::problem);
+            List<Acl> idle = missing.stream()
+                    .filter(acl -> !Hosts.matchesAnyClient(acl.host()))
+                    .toList();
+            if (!idle.isEmpty()) {
+                warnings.add("ACLs with these hosts allow and deny nothing here: " + hostsOf(idle)
+                        + ". If the source's authorizer understands them, add ACLs with addresses or ranges here.");
+            }
         }
-        if (ranges.isEmpty() || Acls.allowsRanges(round.source)) {
-            return Optional.empty();
+        if (!ranges.isEmpty() && !Acls.allowsRanges(round.source)) {
+            warnings.add("these address ranges in ACLs have no effect in Kafka before 4.4, but take effect here: "
+                    + hostsOf(ranges) + ". At the source, remove the ACLs that you do not want.");
         }
-        Set<String> hosts = ranges.stream().map(Acl::host).collect(Collectors.toCollection(TreeSet::new));
-        return Optional.of("these address ranges in ACLs have no effect in Kafka before 4.4, but take effect here: "
-                + Names.shown(hosts) + ". At the source, remove the ACLs that you do not want.");
+        return warnings;
+    }
+
+    private static String hostsOf(List<Acl> acls) {
+        return Names.shown(acls.stream()
+                .map(acl -> "'" + acl.host() + "'")
+                .distinct()
+                .sorted()
+                .toList());
     }
 
     private static Set<Acl> missingHere(Round round, List<Acl> wanted) throws IOException {

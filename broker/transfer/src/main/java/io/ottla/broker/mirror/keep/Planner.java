@@ -52,7 +52,7 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
             List<Acl> acls = wish.acls() ? AclCopies.ofSource(source, topics.keySet()) : List.of();
             List<String> warnings = new ArrayList<>();
             if (wish.acls()) {
-                AclCopies.checkRanges(round, acls).ifPresent(warnings::add);
+                warnings.addAll(AclCopies.checkHosts(round, acls));
             }
             List<String> problems = round.problems();
             if (problems.isEmpty()) {
