@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,8 @@ class BadFramesTest extends OnBothTargets {
                         ByteBuffer.wrap(HexFormat.of().parseHex("0003000000000001fff00000"))),
                 frame("client id beyond the end", ByteBuffer.wrap(HexFormat.of().parseHex("00030000000000017fff0000"))),
                 frame("count beyond the end", ByteBuffer.wrap(HexFormat.of().parseHex("0003000100000001ffff7fffffff"))),
+                frame("10,001 tagged fields", withTaggedFields(10_001)),
+                frame("API without versions", Requests.header(ApiKeys.LEADER_AND_ISR.id, 0, 1)),
                 frame("API 9999", Requests.header(9999, 0, 1)),
                 frame("API -1", Requests.header(-1, 0, 1)),
                 frame("API of another listener", Requests.header(ApiKeys.VOTE.id, 0, 2)),
@@ -77,6 +80,11 @@ class BadFramesTest extends OnBothTargets {
         ByteBuffer plain = answer(metadata());
         assertThat(answer(Batches.concatenated(metadata(), ByteBuffer.allocate(5))))
                 .isEqualTo(plain);
+    }
+
+    @Test
+    void tenThousandUnknownTaggedFieldsAreIgnored() throws IOException {
+        assertThat(answer(withTaggedFields(10_000))).isEqualTo(answer(metadata()));
     }
 
     @Test
@@ -126,6 +134,14 @@ class BadFramesTest extends OnBothTargets {
 
     private static ByteBuffer metadata() {
         return Requests.frame(ApiKeys.METADATA, 12, new MetadataRequestData().setTopics(List.of()));
+    }
+
+    private static ByteBuffer withTaggedFields(int count) {
+        MetadataRequestData request = new MetadataRequestData().setTopics(List.of());
+        for (int tag = 0; tag < count; tag++) {
+            request.unknownTaggedFields().add(new RawTaggedField(tag, new byte[0]));
+        }
+        return Requests.frame(ApiKeys.METADATA, 12, request);
     }
 
     private static ByteBuffer cut(ByteBuffer frame, int missing) {

@@ -19,6 +19,12 @@ public final class WireReader {
     /** Several times what a request for a hundred thousand partitions needs. */
     private static final int DEFAULT_ELEMENTS_MAX = 1 << 20;
 
+    /** Kafka's limit for the elements of one list. */
+    private static final int LIST_ELEMENTS_MAX = 1_000_000;
+
+    /** Kafka's limit for the tagged fields of one structure. */
+    private static final int TAGGED_FIELDS_MAX = 10_000;
+
     private static final int STRING_BYTES_MAX = Short.MAX_VALUE;
 
     /** More than any message takes without its texts and lists. */
@@ -33,6 +39,7 @@ public final class WireReader {
     private long elementsRead;
     private boolean isBlank;
     private boolean takesNullBytes;
+    private boolean limitsEachList;
 
     /**
      * Creates a reader with the default limit on elements.
@@ -75,6 +82,15 @@ public final class WireReader {
     /** From now on, reads null as empty in fields of bytes that must not be null. Returns this reader. */
     public WireReader takingNullBytes() {
         takesNullBytes = true;
+        return this;
+    }
+
+    /**
+     * From now on, also refuses a list of over a million elements, and a structure with over 10,000 unknown tagged
+     * fields, as Kafka does. Meant for requests, since stored records must stay readable. Returns this reader.
+     */
+    public WireReader limitingEachList() {
+        limitsEachList = true;
         return this;
     }
 
@@ -201,6 +217,9 @@ public final class WireReader {
                     field + " has " + count + " elements, but only " + in.remaining() + " bytes are left");
         }
         charge(count, field);
+        if (limitsEachList && count > LIST_ELEMENTS_MAX) {
+            throw new MalformedMessage(field + " has " + count + " elements; the limit is " + LIST_ELEMENTS_MAX);
+        }
         return count;
     }
 
@@ -280,6 +299,9 @@ public final class WireReader {
     public List<RawTaggedField> readUnknownTag(List<RawTaggedField> fields, int tag) {
         if (tag < 0) {
             throw new MalformedMessage("a tag above 2^31 - 1");
+        }
+        if (limitsEachList && fields.size() == TAGGED_FIELDS_MAX) {
+            throw new MalformedMessage("a structure has more than " + TAGGED_FIELDS_MAX + " tagged fields");
         }
         charge(1, "an unknown tagged field");
         int size = beginTag("an unknown tagged field") - in.position();

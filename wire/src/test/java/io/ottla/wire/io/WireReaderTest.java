@@ -49,6 +49,33 @@ class WireReaderTest {
     }
 
     @Test
+    void aListInARequestHasAtMostAMillionElements() {
+        assertThat(listOf(1_000_000).limitingEachList().readCount(false, false, "ids"))
+                .isEqualTo(1_000_000);
+        assertThatThrownBy(() -> listOf(1_000_001).limitingEachList().readCount(false, false, "ids"))
+                .isInstanceOf(MalformedMessage.class)
+                .hasMessage("ids has 1000001 elements; the limit is 1000000");
+    }
+
+    @Test
+    void aCompactListInARequestHasAtMostAMillionElements() {
+        // The varint 1,000,002, which stands for one element less.
+        ByteBuffer list = ByteBuffer.allocate(3 + 1_000_001).put(0, new byte[] {(byte) 0xc2, (byte) 0x84, 0x3d});
+
+        assertThatThrownBy(() -> new WireReader(list).limitingEachList().readCount(true, false, "ids"))
+                .hasMessage("ids has 1000001 elements; the limit is 1000000");
+    }
+
+    @Test
+    void aListInAStoredRecordMayBeLongerThanInARequest() {
+        assertThat(listOf(1_000_001).readCount(false, false, "ids")).isEqualTo(1_000_001);
+    }
+
+    private static WireReader listOf(int elements) {
+        return new WireReader(ByteBuffer.allocate(Integer.BYTES + elements).putInt(0, elements));
+    }
+
+    @Test
     void unknownTaggedFieldsCountAsElements() {
         WireReader reader = new WireReader(ByteBuffer.wrap(new byte[] {0, 0}), 1);
         List<RawTaggedField> one = reader.readUnknownTag(List.of(), 7);

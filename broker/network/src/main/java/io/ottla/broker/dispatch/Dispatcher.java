@@ -121,7 +121,7 @@ public final class Dispatcher implements RequestHandler {
             answerUnknownVersion(exchange, handler, prefix);
         } else {
             metrics.get(key).received(exchange.frameBytes());
-            WireReader bytes = new WireReader(frame, heap.bytesMax(), elementCosts.get(key));
+            WireReader bytes = new WireReader(frame, heap.bytesMax(), elementCosts.get(key)).limitingEachList();
             RequestHeader header = RequestHeader.read(bytes, HeaderVersions.request(key, prefix.apiVersion()));
             handle(exchange, handler, header, bytes);
         }
