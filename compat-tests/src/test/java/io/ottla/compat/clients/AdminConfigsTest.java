@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.testkit.Await;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +25,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The admin client describes and changes the configs of topics and brokers. Deleting a config restores its default.
@@ -101,10 +102,7 @@ class AdminConfigsTest extends OnBothTargets {
 
     @Test
     void validateOnlyChangesNothing() {
-        var change = Map.<ConfigResource, Collection<AlterConfigOp>>of(
-                topic, List.of(op("retention.ms", "7000", OpType.SET)));
-        Clients.get(admin.incrementalAlterConfigs(change, new AlterConfigsOptions().validateOnly(true))
-                .all());
+        validate(topic, op("retention.ms", "7000", OpType.SET));
         assertThat(describe(topic).get("retention.ms").value()).isEqualTo("604800000");
     }
 
@@ -172,6 +170,32 @@ class AdminConfigsTest extends OnBothTargets {
                 .isInstanceOf(InvalidRequestException.class);
     }
 
+    /** The rule also holds on this broker, which has no tiered storage. */
+    @ParameterizedTest
+    @CsvSource({
+        "log.remote.copy.lag.ms, log.local.retention.ms",
+        "log.remote.copy.lag.bytes, log.local.retention.bytes",
+        "log.local.retention.ms, log.retention.ms",
+        "log.local.retention.bytes, log.retention.bytes"
+    })
+    void aBrokersLimitForTieredStorageMayNotExceedTheOuterLimit(String inner, String outer) {
+        validate(BROKER, op(inner, "1000", OpType.SET), op(outer, "1000", OpType.SET));
+
+        assertThatThrownBy(() -> validate(BROKER, op(inner, "1001", OpType.SET), op(outer, "1000", OpType.SET)))
+                .isInstanceOf(InvalidRequestException.class);
+    }
+
+    @Test
+    void onlyATopicsListMayRepeatAnEntry() {
+        validate(topic, op("cleanup.policy", "delete,delete", OpType.SET));
+        validate(BROKER, op("log.cleanup.policy", "delete,compact", OpType.SET));
+
+        for (ConfigResource brokers : List.of(BROKER, ALL_BROKERS)) {
+            assertThatThrownBy(() -> validate(brokers, op("log.cleanup.policy", "delete,delete", OpType.SET)))
+                    .isInstanceOf(InvalidRequestException.class);
+        }
+    }
+
     @Test
     void resourcesWithConfigsAreListed() {
         assertThat(Clients.get(
@@ -189,6 +213,12 @@ class AdminConfigsTest extends OnBothTargets {
     private void alter(ConfigResource resource, AlterConfigOp... ops) {
         Clients.get(
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(ops))).all());
+    }
+
+    private void validate(ConfigResource resource, AlterConfigOp... ops) {
+        var options = new AlterConfigsOptions().validateOnly(true);
+        Clients.get(admin.incrementalAlterConfigs(Map.of(resource, List.of(ops)), options)
+                .all());
     }
 
     private static AlterConfigOp op(String key, String value, OpType type) {

@@ -60,6 +60,7 @@ public final class DynamicBrokerCheck {
                 "These security configs can be dynamically updated only per-listener using the listener prefix");
         after.forEach((name, value) ->
                 dynamicKey(BrokerSynonyms.withoutListener(name)).ifPresent(key -> parse(key, value)));
+        refuseRepeatedEntries(after, ofThis ? current.dynamicOfThis() : current.dynamicOfAll());
         if (!ofThis) {
             refuse(
                     after.keySet(),
@@ -69,8 +70,11 @@ public final class DynamicBrokerCheck {
         BrokerConfigs proposed = current.proposing(after, ofThis);
         try {
             GroupDefaultsCheck.check(proposed.values());
-            if ((Boolean) proposed.get(TierConfigCheck.SYSTEM)) {
-                TierConfigCheck.checkLimits(proposed.topicValues(Map.of()), "log.");
+            // As in Kafka, a change of the topics' defaults is checked even without tiered storage.
+            ConfigValues topicDefaults = proposed.topicValues(Map.of());
+            if ((Boolean) proposed.get(TierConfigCheck.SYSTEM)
+                    || !topicDefaults.equals(current.topicValues(Map.of()))) {
+                TierConfigCheck.checkLimits(topicDefaults, "log.");
             }
         } catch (InvalidConfigException e) {
             throw new InvalidConfigException(ErrorCode.INVALID_REQUEST, e.getMessage());
@@ -183,6 +187,27 @@ public final class DynamicBrokerCheck {
         } catch (InvalidConfigException e) {
             throw new InvalidConfigException(ErrorCode.INVALID_REQUEST, e.getMessage());
         }
+    }
+
+    /**
+     * Refuses a list such as {@code delete,delete}, although a file or a topic may have it. A list that is already stored
+     * stays allowed, so that other keys can still be changed.
+     */
+    private static void refuseRepeatedEntries(Map<String, String> after, Map<String, String> stored) {
+        refuse(
+                after.keySet(),
+                name -> !Objects.equals(after.get(name), stored.get(name))
+                        && dynamicKey(BrokerSynonyms.withoutListener(name))
+                                .filter(key -> repeatsAnEntry(key, after.get(name)))
+                                .isPresent(),
+                "These lists have an entry more than once");
+    }
+
+    private static boolean repeatsAnEntry(ConfigKey key, String value) {
+        return key.rule() instanceof ConfigRule.ListOf
+                && value != null
+                && key.type().parse(key.name(), value) instanceof List<?> entries
+                && Set.copyOf(entries).size() < entries.size();
     }
 
     /** Refuses new connection limits below 1. No client could connect to raise the limit again. */
