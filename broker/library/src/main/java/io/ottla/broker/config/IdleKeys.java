@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * {@link KeysWithoutEffect} has the keys that never have an effect.
  */
 record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
+    private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
+    private static final String INTER_BROKER_LISTENER = "inter.broker.listener.name";
+
     /** The keys that a single listener can have, besides those for TLS and logins. */
     private static final List<String> OF_LISTENER = List.of(
             "max.connections",
@@ -25,6 +28,7 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
 
     void warn() {
         warnOfStore();
+        warnOfRoles();
         if (!keys.has(OttlaKeys.CONSOLE_LISTENER)) {
             warn(Writes.KEY::equals, OttlaKeys.CONSOLE_LISTENER + " is not set");
         }
@@ -49,6 +53,22 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
                 && !key.equals(TierKeys.CLEANED_PREFIX)
                 && !key.endsWith(".rules")
                 && Pattern.compile(VARIABLE).matcher(value).find();
+    }
+
+    /** Kafka refuses to start with these settings. */
+    private void warnOfRoles() {
+        List<String> roles = values.list("process.roles");
+        if (!roles.contains("controller") && values.booleanValue(AUTO_JOIN)) {
+            warn(AUTO_JOIN::equals, "this node is no controller");
+        }
+        boolean namesControllerListener = values.optionalText(INTER_BROKER_LISTENER)
+                .filter(name -> listeners.isOfControllers(ListenerReader.normalised(name)))
+                .isPresent();
+        if (!roles.contains("broker") && namesControllerListener) {
+            warn(
+                    INTER_BROKER_LISTENER::equals,
+                    "this node is no broker. A broker may not name a controller listener there");
+        }
     }
 
     private void warnOfStore() {

@@ -15,6 +15,12 @@ final class MissingFeatures {
     private static final String SELECTOR = "replica.selector.class";
     private static final String ASSIGNORS = "group.consumer.assignors";
 
+    /** With this system property, Java uses the system's Kerberos library, which ignores the node's keytab. */
+    private static final String NATIVE_KERBEROS = "sun.security.jgss.native";
+
+    /** With this system property, Kafka starts a web console for JMX. */
+    private static final String MX4J = "kafka_mx4jenable";
+
     /** The only replica selector that is part of Kafka. */
     private static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
@@ -41,6 +47,12 @@ final class MissingFeatures {
         if (keys.has(ASSIGNORS)) {
             dropAssignors(keys);
         }
+        if (Boolean.getBoolean(NATIVE_KERBEROS)) {
+            keys.warnings().add("-D" + NATIVE_KERBEROS + " is not supported: remove it if clients log in by GSSAPI");
+        }
+        if (Boolean.getBoolean(MX4J)) {
+            keys.warnings().add("-D" + MX4J + " is ignored: ottla.metrics.listener offers metrics over HTTP");
+        }
     }
 
     private static void drop(NodeKeys keys, String key, String why) {
@@ -57,6 +69,9 @@ final class MissingFeatures {
         if (known.size() < given.size()) {
             keys.values().put(ASSIGNORS, known.isEmpty() ? "uniform,range" : String.join(",", known));
             keys.warnings().add(ASSIGNORS + " names classes that cannot be loaded: groups use " + keys.get(ASSIGNORS));
+        }
+        if (known.stream().map(name -> Assignor.named(name).name()).distinct().count() < known.size()) {
+            keys.warnings().add(ASSIGNORS + " names an assignor twice: only its first place counts");
         }
     }
 }

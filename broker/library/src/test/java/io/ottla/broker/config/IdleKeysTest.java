@@ -54,6 +54,10 @@ class IdleKeysTest {
         "listener.name.plaintext.message.max.bytes=1, plaintext.message.max.bytes, single listener",
         "listener.name.plaintext.num.network.threads=6, plaintext.num.network.threads, single listener",
         "listener.name.other.max.connections=1, other.max.connections, no listener",
+        "process.roles=broker controller.quorum.voters=2@localhost:9093 controller.quorum.auto.join.enable=true,"
+                + " auto.join.enable, no controller",
+        "process.roles=controller listeners=CONTROLLER://localhost:9093 inter.broker.listener.name=CONTROLLER,"
+                + " inter.broker.listener.name, no broker",
         BUCKET + "~storage.s3.sse.kms.key=a, sse.kms.key, unknown key rsm"
     })
     void aKeyWithoutEffectIsNamedWithTheReason(String pairs, String key, String reason) {

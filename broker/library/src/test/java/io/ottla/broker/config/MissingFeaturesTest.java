@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A setting for a missing feature gets one warning if ignoring it bypasses no rule and harms no data. */
+@Isolated("sets a system property")
 class MissingFeaturesTest {
 
     @ParameterizedTest
@@ -32,6 +35,30 @@ class MissingFeaturesTest {
                 .singleElement()
                 .asString()
                 .startsWith(key);
+    }
+
+    @Test
+    void anAssignorWithTwoNamesInTheListCausesAWarning() {
+        Settings settings = Settings.builder()
+                .set("group.consumer.assignors", "range,org.apache.kafka.coordinator.group.assignor.RangeAssignor")
+                .build();
+
+        assertThat(settings.warnings()).singleElement().asString().contains("group.consumer.assignors", "twice");
+        assertThat(ConfiguredTimings.settings(settings.configs()).assignors()).containsExactly("range");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sun.security.jgss.native", "kafka_mx4jenable"})
+    void aSystemPropertyForAMissingFeatureCausesAWarning(String property) {
+        System.setProperty(property, "true");
+        try {
+            assertThat(Settings.builder().build().warnings())
+                    .singleElement()
+                    .asString()
+                    .contains(property);
+        } finally {
+            System.clearProperty(property);
+        }
     }
 
     @Test
