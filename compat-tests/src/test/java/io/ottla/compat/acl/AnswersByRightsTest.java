@@ -6,8 +6,11 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,8 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
@@ -30,8 +35,12 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
@@ -53,6 +62,9 @@ class AnswersByRightsTest {
     /** The client has some rights to the topic, group and transactional id of this name. */
     private static final String OWN = "own";
 
+    /** The client may describe the share group of this name. */
+    private static final String OWN_QUEUE = "queue";
+
     /** The client has no right to the topic, group and transactional id of this name. */
     private static final String FOREIGN = "foreign";
 
@@ -66,6 +78,9 @@ class AnswersByRightsTest {
     void answersShowOnlyWhatTheClientMaySee(TargetKind kind) throws IOException {
         TargetSettings settings = TargetSettings.in(folder)
                 .withQuickGroups()
+                .with("share.coordinator.state.topic.replication.factor", "1")
+                .with("share.coordinator.state.topic.min.isr", "1")
+                .with("share.coordinator.state.topic.num.partitions", "1")
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("allow.everyone.if.no.acl.found", "true");
         try (Target target = kind.create(settings)) {
@@ -76,6 +91,9 @@ class AnswersByRightsTest {
             listsLeaveOutWhatIsForeign(client);
             operationsAreThoseOfTheClient(client);
             offsetsAreDeletedOnlyOfOwnTopics(client);
+            ClientAt owner = new ClientAt(target, "127.0.0.1");
+            aConsumerGroupWithAForeignTopicIsNotDescribed(owner, client);
+            aShareGroupWithAForeignTopicIsNotDescribed(owner, client);
         }
     }
 
@@ -87,6 +105,7 @@ class AnswersByRightsTest {
         rules.add(own(ResourceType.GROUP, AclOperation.READ));
         rules.add(own(ResourceType.GROUP, AclOperation.DELETE));
         rules.add(own(ResourceType.TRANSACTIONAL_ID, AclOperation.DESCRIBE));
+        rules.add(allow(ResourceType.GROUP, OWN_QUEUE, AclOperation.DESCRIBE));
         for (String name : List.of(OWN, FOREIGN)) {
             Clients.createTopic(target, name, 1, Map.of());
             try (Producer<String, String> producer = Clients.producer(target, Map.of("transactional.id", name))) {
@@ -104,9 +123,54 @@ class AnswersByRightsTest {
     }
 
     private static AclBinding own(ResourceType type, AclOperation operation) {
+        return allow(type, OWN, operation);
+    }
+
+    private static AclBinding allow(ResourceType type, String name, AclOperation operation) {
         return new AclBinding(
-                new ResourcePattern(type, OWN, PatternType.LITERAL),
+                new ResourcePattern(type, name, PatternType.LITERAL),
                 new AccessControlEntry("User:ANONYMOUS", CLIENT, operation, AclPermissionType.ALLOW));
+    }
+
+    private static void aConsumerGroupWithAForeignTopicIsNotDescribed(ClientAt owner, ClientAt client)
+            throws IOException {
+        ConsumerGroupHeartbeatRequestData join = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(OWN)
+                .setMemberId("member")
+                .setRebalanceTimeoutMs(60_000)
+                .setSubscribedTopicNames(List.of(FOREIGN))
+                .setTopicPartitions(List.of());
+        var describe = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(OWN));
+
+        onlyTheOwnerSeesTheAssignment(owner, client, join, describe);
+    }
+
+    private static void aShareGroupWithAForeignTopicIsNotDescribed(ClientAt owner, ClientAt client) throws IOException {
+        ShareGroupHeartbeatRequestData join = new ShareGroupHeartbeatRequestData()
+                .setGroupId(OWN_QUEUE)
+                .setMemberId("member")
+                .setSubscribedTopicNames(List.of(FOREIGN));
+        var describe = new ShareGroupDescribeRequestData().setGroupIds(List.of(OWN_QUEUE));
+
+        onlyTheOwnerSeesTheAssignment(owner, client, join, describe);
+    }
+
+    private static void onlyTheOwnerSeesTheAssignment(
+            ClientAt owner, ClientAt client, ApiMessage join, ApiMessage describe) throws IOException {
+        ApiKeys describing = ApiKeys.forId(describe.apiKey());
+        Await.until(Duration.ofMinutes(1), () -> "the member's assignment", () -> {
+            try {
+                owner.ask(ApiKeys.forId(join.apiKey()), 1, join);
+                return owner.ask(describing, 1, describe).data().toString().contains("topicName='" + FOREIGN);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+
+        AbstractResponse hidden = client.ask(describing, 1, describe);
+
+        assertThat(hidden.errorCounts()).containsOnlyKeys(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(hidden.data().toString()).doesNotContain(FOREIGN, "errorMessage=null");
     }
 
     private static void listsLeaveOutWhatIsForeign(ClientAt client) throws IOException {

@@ -85,7 +85,9 @@ final class ConsumerGroupDescribeHandler
                         .distinct()
                         .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
         if (!isVisible) {
-            return failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            return failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                    .errorMessage(
+                            "The client needs the right DESCRIBE on each topic that the group's members are assigned.");
         }
         return request.includeAuthorizedOperations() && group.errorCode() == ErrorCode.NONE.code()
                 ? group.authorizedOperations(AuthorizedOperations.ofGroup(access, group.groupId()))
