@@ -83,6 +83,15 @@ class StreamsTopicsTest {
     }
 
     @Test
+    void onlyThreeFailedCreationsAreNamed() {
+        scene.run.createTopic("input", 2);
+        StreamsThread member = scene.join("a");
+        scene.run.report(new StreamsCommand.CreationResult(StreamsScene.GROUP, List.of("a", "b", "c", "d", "e")));
+
+        assertThat(member.statuses()).singleElement().asString().endsWith("a, b, c and 2 more.");
+    }
+
+    @Test
     void anInputThatOutgrowsItsChangelogStopsAllTasks() {
         Uuid input = scene.run.createTopic("input", 2);
         scene.run.createTopic("changelog", 2);

@@ -62,13 +62,18 @@ record TopicObstacles(Situation situation, HeartbeatAnswer answer, Draft draft) 
             answer.expectNewsIn(CREATION_POLL_MS);
             return "";
         }
-        return "; Creation failed: " + some(group.creationFailures()) + ".";
+        return "; Creation failed: " + some(group.creationFailures(), "more") + ".";
     }
 
     private static String some(List<String> topics) {
+        return some(topics, "additional topics");
+    }
+
+    /** @param rest the words after the number of topics that are left out */
+    private static String some(List<String> topics, String rest) {
         int more = topics.size() - TOPICS_SHOWN;
         return more <= 0
                 ? String.join(", ", topics)
-                : String.join(", ", topics.subList(0, TOPICS_SHOWN)) + " and " + more + " additional topics";
+                : String.join(", ", topics.subList(0, TOPICS_SHOWN)) + " and " + more + " " + rest;
     }
 }
