@@ -22,6 +22,8 @@ enum BadBatch {
     MAGIC_3(Errors.CORRUPT_MESSAGE, () -> plain().put(Batches.MAGIC, (byte) 3)),
     LENGTH_TOO_LONG(Errors.INVALID_RECORD, () -> plain().putInt(Batches.LENGTH, 100_000)),
     LENGTH_TOO_SHORT(Errors.CORRUPT_MESSAGE, () -> plain().putInt(Batches.LENGTH, 60)),
+    SHORTER_THAN_ITS_HEADER(
+            Errors.CORRUPT_MESSAGE, () -> plain().putInt(Batches.LENGTH, 48).limit(60)),
     LENGTH_TINY(Errors.CORRUPT_MESSAGE, () -> plain().putInt(Batches.LENGTH, 5)),
     LENGTH_NEGATIVE(Errors.CORRUPT_MESSAGE, () -> plain().putInt(Batches.LENGTH, -1)),
     TWO_BATCHES(Errors.INVALID_RECORD, () -> Batches.concatenated(plain(), plain())),

@@ -187,6 +187,7 @@ class ChecksLikeReferenceTest {
                 Map.of("cordoned.log.dirs", "*"),
                 Map.of("cordoned.log.dirs", "*,/x"),
                 Map.of("cordoned.log.dirs", "/x,/y"),
+                Map.of("producer.id.expiration.ms", "-1"),
                 Map.of("num.io.threads", "16"),
                 Map.of("num.io.threads", "4"),
                 Map.of("log.cleaner.threads", "2"),

@@ -41,6 +41,8 @@ class GroupDefaultsLikeReferenceTest {
                         "102"),
                 Map.of("group.share.record.lock.duration.ms", "14999"),
                 Map.of("group.share.record.lock.duration.ms", "60001"),
+                Map.of("group.share.min.session.timeout.ms", "5000", "group.share.session.timeout.ms", "5000"),
+                Map.of("group.streams.min.session.timeout.ms", "5000", "group.streams.session.timeout.ms", "5000"),
                 Map.of("group.streams.session.timeout.ms", "60001"),
                 Map.of("group.streams.num.standby.replicas", "3"));
     }

@@ -87,6 +87,19 @@ class ChangedTransactionIndexTest {
     }
 
     @Test
+    void anIndexWithAnUnknownVersionIsRebuilt() throws IOException {
+        bed.log.roll(bed.nowMs);
+        bed.log.closing().close();
+        Path index = bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.TRANSACTION_INDEX));
+        // An entry begins with its version.
+        bed.simulatedDisk().flipBit(index, Byte.SIZE);
+
+        bed.own(recover());
+
+        assertThat(bed.log.abortedTransactions(0, 2)).containsExactly(new AbortedTransaction(PRODUCER, 0, 1, 2));
+    }
+
+    @Test
     void aPowerFailureBringsNoTruncatedEntryBack() {
         bed.log.roll(bed.nowMs);
         bed.flush();

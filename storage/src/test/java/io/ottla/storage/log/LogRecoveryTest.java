@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests opening a log after a clean stop, after a crash and with damaged files. */
 class LogRecoveryTest {
@@ -227,15 +229,16 @@ class LogRecoveryTest {
         }
     }
 
-    @Test
-    void rebuildsAnIndexFileOfAnImpossibleSize() throws IOException {
+    @ParameterizedTest
+    @CsvSource({".index, 8", ".timeindex, 12"})
+    void rebuildsAnIndexFileOfAnImpossibleSize(String suffix, int entryBytes) throws IOException {
         fill(50);
         bed.log.closing().close();
-        try (DiskFile index = bed.disk.open(bed.folder.resolve(FIRST + ".index"), Disk.Mode.WRITE)) {
+        try (DiskFile index = bed.disk.open(bed.folder.resolve(FIRST + suffix), Disk.Mode.WRITE)) {
             index.write(index.size(), ByteBuffer.allocate(3));
         }
         bed.open(0, 50, true);
-        assertThat(bed.disk.stat(bed.folder.resolve(FIRST + ".index")).sizeBytes() % 8)
+        assertThat(bed.disk.stat(bed.folder.resolve(FIRST + suffix)).sizeBytes() % entryBytes)
                 .isZero();
         assertThat(bed.readAll(0)).hasSize(50);
     }

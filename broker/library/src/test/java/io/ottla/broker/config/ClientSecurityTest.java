@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.security.oauthbearer.JwtBearerJwtRetriever;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class ClientSecurityTest {
     private static final String LOGIN_FILE = "java.security.auth.login.config";
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required password=p ";
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final String ALLOWED_FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
     private static final String OAUTH =
             "sasl.mechanism=OAUTHBEARER\nsasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
     private static final String OF_BROKER = "KafkaServer { " + PLAIN + "username=broker; };";
@@ -36,6 +38,7 @@ class ClientSecurityTest {
     void forgetLoginFile() {
         System.clearProperty(LOGIN_FILE);
         System.clearProperty(ALLOWED_URLS);
+        System.clearProperty(ALLOWED_FILES);
     }
 
     @Test
@@ -120,6 +123,23 @@ class ClientSecurityTest {
 
         assertThat(firstMessage(login)).contains("auth=Bearer " + token, "cluster=one");
         login.stop();
+    }
+
+    @Test
+    void theFileOfAnAssertionMustBeAllowed() throws Exception {
+        String address = "file:" + Files.createFile(folder.resolve("token"));
+        Path assertion = Files.writeString(folder.resolve("assertion"), "no token");
+        String settings = OAUTH + ";\nsasl.oauthbearer.token.endpoint.url=" + address
+                + "\nsasl.oauthbearer.assertion.file=" + assertion
+                + "\nsasl.oauthbearer.jwt.retriever.class=" + JwtBearerJwtRetriever.class.getName()
+                + "\nsasl.login.callback.handler.class=" + OAuthBearerLoginCallbackHandler.class.getName();
+        System.setProperty(ALLOWED_URLS, address);
+
+        assertThatThrownBy(() -> firstMessage(login(settings))).hasStackTraceContaining(ALLOWED_FILES);
+
+        // Now the file is read, and its content is refused.
+        System.setProperty(ALLOWED_FILES, assertion.toString());
+        assertThatThrownBy(() -> firstMessage(login(settings))).hasStackTraceContaining("Malformed JWT");
     }
 
     private static String firstMessage(ClientLogin login) throws Exception {

@@ -110,6 +110,13 @@ class ListenersTest {
     }
 
     @Test
+    void theInterBrokerListenerIsChosenByNameOrByProtocol() {
+        refused(
+                Map.of("inter.broker.listener.name", "PLAINTEXT", "security.inter.broker.protocol", "PLAINTEXT"),
+                "nothing while inter.broker.listener.name is set");
+    }
+
+    @Test
     void severalListenersNeedAnInterBrokerListenerName() {
         Map<String, String> properties = Map.of(
                 "listeners",

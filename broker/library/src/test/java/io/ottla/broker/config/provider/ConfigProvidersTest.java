@@ -159,7 +159,9 @@ class ConfigProvidersTest {
             assertThatThrownBy(() -> resolved("a")).hasMessageStartingWith("unknown key config.providers." + key);
             given.remove("config.providers." + key);
         }
-        given.put("config.providers.file.param.allowed.paths", "relative");
-        assertThatThrownBy(() -> resolved("a")).hasMessageContaining("absolute paths that exist");
+        for (String path : new String[] {"relative", folder.resolve("missing").toString()}) {
+            given.put("config.providers.file.param.allowed.paths", path);
+            assertThatThrownBy(() -> resolved("a")).hasMessageContaining("absolute paths that exist");
+        }
     }
 }

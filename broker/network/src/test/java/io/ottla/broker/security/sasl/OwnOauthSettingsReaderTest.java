@@ -87,6 +87,18 @@ class OwnOauthSettingsReaderTest {
     }
 
     @Test
+    void aRetrieverThatIsNotKafkasIsRefused() {
+        keys.put(RETRIEVER, "a.B");
+        refused("wrong value for " + RETRIEVER);
+    }
+
+    @Test
+    void anEmptyOptionOfTheLoginModuleIsRefused() {
+        keys.put(JAAS, KAFKA + "OAuthBearerLoginModule required clientId=node clientSecret=\" \";");
+        refused("this node needs a secret");
+    }
+
+    @Test
     void missingAndWrongSettingsAreNamed() {
         refused("set " + ID + ", or the option clientId in " + JAAS);
         keys.put(ID, "node");

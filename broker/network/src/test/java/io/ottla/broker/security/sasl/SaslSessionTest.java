@@ -64,6 +64,17 @@ class SaslSessionTest {
         assertThat(session.mayBegin(13 * SECOND)).isTrue();
     }
 
+    /** Kafka refuses the login, since this time does not fit into a count of nanoseconds. */
+    @Test
+    void theLongestSessionDoesNotEndByAnOverflow() {
+        SaslSession session = session(Long.MAX_VALUE);
+        session.begin("PLAIN", false, SECOND);
+        session.step(ALICE, SECOND);
+
+        assertThat(session.isKnown(SECOND)).isTrue();
+        assertThat(session.isKnown(1_000_000_000 * SECOND)).isTrue();
+    }
+
     @Test
     void aConnectionKeepsItsUserAndMechanism() {
         SaslSession otherUser = session(10_000);
