@@ -20,10 +20,11 @@ public final class NewPartitions {
     /**
      * Checks the brokers that a client chose for a partition. Returns the error; empty when they are valid.
      *
+     * @param present the replicas that the partition has already, which may stay on cordoned brokers
      * @param replicationFactor the replication factor of the topic's other partitions; empty if any number is allowed
      */
     public static Optional<ApiError> validate(
-            List<Integer> brokers, OptionalInt replicationFactor, ClusterImage image) {
+            List<Integer> brokers, ReplicaList present, OptionalInt replicationFactor, ClusterImage image) {
         if (brokers.isEmpty()) {
             return invalid("The manual partition assignment includes an empty replica list.");
         }
@@ -33,6 +34,9 @@ public final class NewPartitions {
             if (image.nodes().broker(broker) == null) {
                 return invalid("The manual partition assignment includes broker " + broker
                         + ", but no such broker is registered.");
+            }
+            if (!present.contains(broker) && !image.nodes().broker(broker).hasUncordonedDirectory()) {
+                return invalid("Broker " + broker + " is cordoned, so it takes no new replicas.");
             }
             if (broker == previous) {
                 return invalid("The manual partition assignment includes the broker " + broker + " more than once.");

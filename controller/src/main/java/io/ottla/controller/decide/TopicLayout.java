@@ -124,7 +124,8 @@ sealed interface TopicLayout {
         TreeMap<Integer, PartitionRegistration> partitions = new TreeMap<>();
         OptionalInt required = replicationFactor;
         for (CreateTopics.Assignment assignment : assignments) {
-            Optional<ApiError> error = NewPartitions.validate(assignment.brokers(), required, input.image());
+            Optional<ApiError> error =
+                    NewPartitions.validate(assignment.brokers(), ReplicaList.of(), required, input.image());
             if (error.isPresent()) {
                 return new Refused(error.get());
             }

@@ -119,7 +119,10 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
             case MetadataVersion.FEATURE -> metadataDowngrade(update, input);
             case FeaturesImage.KRAFT_VERSION -> kraftVersionChange(update, input.voters());
             case FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION -> elrDependency(update, input);
-            default -> Optional.empty();
+            default ->
+                input.rules().features().supported().containsKey(update.feature())
+                        ? Optional.empty()
+                        : invalid(update, "No feature has this name.");
         };
     }
 

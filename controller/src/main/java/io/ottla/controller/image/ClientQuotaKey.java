@@ -53,6 +53,9 @@ public enum ClientQuotaKey {
 
     /** Checks {@code limit}. Returns Kafka's error message; empty when the key allows the limit. */
     public Optional<String> refusalOf(double limit) {
+        if (!Double.isFinite(limit)) {
+            return Optional.of("The quota " + text + " cannot be " + limit);
+        }
         if (limit <= 0) {
             return Optional.of("Quota " + text + " must be greater than 0");
         }

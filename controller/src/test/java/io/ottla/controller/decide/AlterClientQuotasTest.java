@@ -154,6 +154,12 @@ final class AlterClientQuotasTest {
         assertThat(error.map(ApiError::code).orElse(ErrorCode.INVALID_REQUEST)).isEqualTo(ErrorCode.INVALID_REQUEST);
     }
 
+    @ParameterizedTest
+    @CsvSource({"request_percentage, NaN", "request_percentage, Infinity", "producer_byte_rate, NaN"})
+    void aLimitMustBeFinite(String key, double limit) {
+        assertThat(alter(USER, set(key, limit)).map(ApiError::code)).contains(ErrorCode.INVALID_REQUEST);
+    }
+
     @Test
     void invalidEntitiesAreRefused() {
         assertThat(alter(entity(), set("producer_byte_rate", 1))).isPresent();

@@ -188,4 +188,15 @@ final class IncrementalAlterConfigsTest {
 
         assertThat(cluster.lastRecords()).isEmpty();
     }
+
+    @Test
+    void cordonsNeedTheMetadataVersionOfKafka43() {
+        ConfigResource broker = ConfigResource.broker(1);
+        var cordon = new IncrementalAlterConfigs(
+                Map.of(broker, Map.of("cordoned.log.dirs", new IncrementalAlterConfigs.Set("*"))), false);
+
+        assertThat(DecidingCluster.at(29, false).accept(cordon).get(broker).map(ApiError::code))
+                .contains(ErrorCode.INVALID_CONFIG);
+        assertThat(DecidingCluster.at(30, false).accept(cordon).get(broker)).isEmpty();
+    }
 }

@@ -76,6 +76,12 @@ final class UpdateFeaturesTest {
     }
 
     @Test
+    void anUnknownFeatureCannotBeTurnedOff() {
+        assertThat(DecidingCluster.latest().refusalCode(update("future.version", 0, UpgradeType.SAFE_DOWNGRADE)))
+                .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
+    }
+
+    @Test
     void invalidUpgradeTypesAreRefused() {
         DecidingCluster cluster = DecidingCluster.at(29, false);
 

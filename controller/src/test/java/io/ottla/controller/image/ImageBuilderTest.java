@@ -16,6 +16,7 @@ import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
+import io.ottla.wire.record.metadata.UnregisterControllerRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -187,5 +188,20 @@ final class ImageBuilderTest {
 
         apply(new EndTransactionRecord());
         assertThat(builder.takeDelta(before).topics()).containsKey(TOPIC);
+    }
+
+    @Test
+    void theRemovalOfAnUnknownControllerIsRefused() {
+        assertThatThrownBy(() -> apply(new UnregisterControllerRecord().controllerId(3)))
+                .isInstanceOf(InvalidRecordException.class);
+    }
+
+    @Test
+    void aMetadataVersionBeforeKafka33IsRefused() {
+        FeatureLevelRecord tooOld = new FeatureLevelRecord()
+                .name(MetadataVersion.FEATURE)
+                .featureLevel((short) (MetadataVersion.LOWEST - 1));
+
+        assertThatThrownBy(() -> apply(tooOld)).isInstanceOf(InvalidRecordException.class);
     }
 }

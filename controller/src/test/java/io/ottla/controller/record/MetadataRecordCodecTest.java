@@ -43,6 +43,9 @@ final class MetadataRecordCodecTest {
         assertThatThrownBy(() -> MetadataRecordCodec.read(ByteBuffer.wrap(new byte[] {0, 20, 0, 0})))
                 .isInstanceOf(MalformedMessage.class)
                 .hasMessageContaining("frame version 0");
+        assertThatThrownBy(() -> MetadataRecordCodec.read(ByteBuffer.wrap(new byte[] {2, 20, 0, 0})))
+                .isInstanceOf(MalformedMessage.class)
+                .hasMessageContaining("frame version 2");
         assertThatThrownBy(() -> MetadataRecordCodec.read(ByteBuffer.wrap(new byte[] {1, 120, 0, 0})))
                 .isInstanceOf(MalformedMessage.class)
                 .hasMessageContaining("type 120");

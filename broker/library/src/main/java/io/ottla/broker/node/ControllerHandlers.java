@@ -34,9 +34,11 @@ final class ControllerHandlers {
         offered.addAll(QuorumHandlers.forMembers(quorum));
         offered.addAll(forVoters(settings, quorum));
         offered.addAll(ControlHandlers.forNodes(controller));
-        offered.addAll(ConfigHandlers.ofController(controller, ownConfig));
         offered.addAll(DiscoveryHandlers.ofController(controller));
-        offered.add(new EnvelopeHandler(List.copyOf(offered)));
+        List<ApiHandler<?, ?>> forwarded = new ArrayList<>(offered);
+        forwarded.addAll(ConfigHandlers.ofForwarded(controller, ownConfig));
+        offered.add(new EnvelopeHandler(forwarded));
+        offered.addAll(ConfigHandlers.ofController(controller, ownConfig));
         ApiVersionsHandler.Node node = new ApiVersionsHandler.Node(
                 controller.image().clusterId(), settings.node().nodeId(), OptionalLong.of(process));
         offered.add(new ApiVersionsHandler(List.copyOf(offered), node, new ClusterFeatures(controller)));

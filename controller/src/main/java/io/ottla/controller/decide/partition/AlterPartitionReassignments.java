@@ -108,7 +108,8 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
     private Optional<ApiError> begin(TopicImage topic, Target target, DecisionInput input, PartitionUpdates updates) {
         PartitionRegistration partition = topic.partition(target.partition());
         List<Integer> wanted = target.replicas().orElseThrow();
-        Optional<ApiError> invalid = NewPartitions.validate(wanted, OptionalInt.empty(), input.image());
+        Optional<ApiError> invalid =
+                NewPartitions.validate(wanted, partition.replicas(), OptionalInt.empty(), input.image());
         if (invalid.isPresent()) {
             return invalid;
         }

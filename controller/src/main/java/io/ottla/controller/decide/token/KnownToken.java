@@ -26,6 +26,9 @@ record KnownToken(String id, DelegationToken token) {
         if (key.isEmpty()) {
             return Decision.reject(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED, null);
         }
+        if (!input.version().hasDelegationTokens()) {
+            return Decision.reject(ErrorCode.UNSUPPORTED_VERSION, null);
+        }
         TreePMap<String, DelegationToken> tokens = input.image().security().tokens();
         Optional<String> id = key.get().idOf(hmac, tokens);
         if (id.isEmpty()) {

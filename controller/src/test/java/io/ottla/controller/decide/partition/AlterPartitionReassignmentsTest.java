@@ -7,6 +7,7 @@ import io.ottla.controller.decide.DecidingCluster;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments.Target;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,16 @@ final class AlterPartitionReassignmentsTest {
         assertThat(alter(new Target("single", 7, Optional.of(List.of(1))), true))
                 .map(ApiError::code)
                 .contains(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    @Test
+    void aCordonedBrokerKeepsItsReplicasButTakesNoNewOnes() {
+        cluster.apply(new BrokerRegistrationChangeRecord()
+                .brokerId(2)
+                .brokerEpoch(cluster.image().nodes().broker(2).epoch())
+                .cordonedLogDirs(List.of(DecidingCluster.directory(2))));
+
+        assertThat(alter("single", true, 1, 2).map(ApiError::code)).contains(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        assertThat(alter("pair", true, 2, 1)).isEmpty();
     }
 }

@@ -178,5 +178,9 @@ class DelegationTokensTest {
 
         assertThat(old.refusalCode(new CreateDelegationToken(OWNER, OWNER, List.of(), -1)))
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        OctetString hmac = OctetString.copyOf(ByteBuffer.allocate(1));
+        assertThat(old.refusalCode(new RenewDelegationToken(hmac, OWNER, -1))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+        assertThat(old.refusalCode(new ExpireDelegationToken(hmac, OWNER, -1)))
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

@@ -35,20 +35,23 @@ final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, Al
 
     private final ActiveController controller;
     private final Optional<ConfigOfThisBroker> config;
+    private final CordonCheck cordons;
 
     /** Creates the handler for the clients of a broker. */
     AlterConfigsHandler(Controller controller, ConfigOfThisBroker config) {
         this.controller = controller;
         this.config = Optional.of(config);
+        this.cordons = CordonCheck.DONE_BY_BROKER;
     }
 
     /**
-     * Creates the handler for the controllers' listener. It does not check changes to a broker's configuration, since
-     * brokers do so before they forward a request.
+     * Creates the handler for the controllers' listener. Of a broker's configuration it checks only the cordons, since
+     * brokers check the rest before they forward a request.
      */
-    AlterConfigsHandler(ActiveController controller) {
+    AlterConfigsHandler(ActiveController controller, CordonCheck cordons) {
         this.controller = controller;
         this.config = Optional.empty();
+        this.cordons = cordons;
     }
 
     @Override
@@ -131,8 +134,8 @@ final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, Al
         String name = resource.resourceName();
         return switch (ConfigResource.Type.of(resource.resourceType())) {
             case BROKER ->
-                config.flatMap(
-                        broker -> broker.refusalOfName(name).or(() -> broker.refusalOf(name, present(resource))));
+                config.flatMap(broker -> broker.refusalOfName(name).or(() -> broker.refusalOf(name, present(resource))))
+                        .or(() -> cordons.refusalOf(name, present(resource).getOrDefault(CordonCheck.KEY, "")));
             case TOPIC, GROUP, CLIENT_METRICS -> Optional.empty();
             case BROKER_LOGGER, UNKNOWN -> named(resource).refusalOfType();
         };

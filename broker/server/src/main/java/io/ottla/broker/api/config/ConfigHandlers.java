@@ -20,12 +20,23 @@ public final class ConfigHandlers {
                 new AlterClientQuotasHandler(controller));
     }
 
+    /** The handlers for clients that speak to the controller's listener. */
     public static List<ApiHandler<?, ?>> ofController(Controller controller, ConfigOfThisBroker ownConfig) {
+        return ofController(controller, ownConfig, CordonCheck.onlyLifting(controller::image));
+    }
+
+    /** The controller's handlers for the requests that brokers forward. */
+    public static List<ApiHandler<?, ?>> ofForwarded(Controller controller, ConfigOfThisBroker ownConfig) {
+        return ofController(controller, ownConfig, CordonCheck.DONE_BY_BROKER);
+    }
+
+    private static List<ApiHandler<?, ?>> ofController(
+            Controller controller, ConfigOfThisBroker ownConfig, CordonCheck cordons) {
         LogLevels levels = LogLevels.ofThisProcess();
         return List.of(
                 new DescribeConfigsHandler(ownConfig, levels),
-                new AlterConfigsHandler(controller),
-                IncrementalAlterConfigsHandler.ofController(controller, ownConfig, levels),
+                new AlterConfigsHandler(controller, cordons),
+                IncrementalAlterConfigsHandler.ofController(controller, ownConfig, levels, cordons),
                 new AlterClientQuotasHandler(controller));
     }
 }

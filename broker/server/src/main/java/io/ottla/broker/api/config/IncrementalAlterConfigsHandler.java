@@ -46,26 +46,32 @@ public final class IncrementalAlterConfigsHandler
     private final ActiveController controller;
     private final Optional<ConfigOfThisBroker> config;
     private final LoggerChange loggers;
+    private final CordonCheck cordons;
 
     /** Creates the handler for the clients of a broker. */
     public IncrementalAlterConfigsHandler(Controller controller, ConfigOfThisBroker config, LogLevels logLevels) {
-        this(controller, Optional.of(config), new LoggerChange(config, logLevels));
+        this(controller, Optional.of(config), new LoggerChange(config, logLevels), CordonCheck.DONE_BY_BROKER);
     }
 
     private IncrementalAlterConfigsHandler(
-            ActiveController controller, Optional<ConfigOfThisBroker> config, LoggerChange loggers) {
+            ActiveController controller,
+            Optional<ConfigOfThisBroker> config,
+            LoggerChange loggers,
+            CordonCheck cordons) {
         this.controller = controller;
         this.config = config;
         this.loggers = loggers;
+        this.cordons = cordons;
     }
 
     /**
      * Creates the handler for the controllers' listener. It accepts changes to the configuration of any broker, and
-     * does not check their values. A broker checks the values before it forwards a request.
+     * checks only the cordons. A broker checks the other values before it forwards a request.
      */
-    public static IncrementalAlterConfigsHandler ofController(
-            ActiveController controller, ConfigOfThisBroker ownConfig, LogLevels logLevels) {
-        return new IncrementalAlterConfigsHandler(controller, Optional.empty(), new LoggerChange(ownConfig, logLevels));
+    static IncrementalAlterConfigsHandler ofController(
+            ActiveController controller, ConfigOfThisBroker ownConfig, LogLevels logLevels, CordonCheck cordons) {
+        return new IncrementalAlterConfigsHandler(
+                controller, Optional.empty(), new LoggerChange(ownConfig, logLevels), cordons);
     }
 
     @Override
@@ -160,7 +166,10 @@ public final class IncrementalAlterConfigsHandler
 
     private Optional<ApiError> refusalByType(AlterConfigsResource resource) {
         return switch (ConfigResource.Type.of(resource.resourceType())) {
-            case BROKER -> config.isPresent() ? refusalOfBroker(config.get(), resource) : unknownOperation(resource);
+            case BROKER ->
+                config.isPresent()
+                        ? refusalOfBroker(config.get(), resource)
+                        : unknownOperation(resource).or(() -> refusalOfCordons(resource));
             case TOPIC, GROUP, CLIENT_METRICS -> unknownOperation(resource);
             case BROKER_LOGGER -> Optional.empty();
             case UNKNOWN -> named(resource).refusalOfType();
@@ -178,6 +187,16 @@ public final class IncrementalAlterConfigsHandler
         } catch (InvalidConfigException e) {
             return Optional.of(new ApiError(e.error(), e.getMessage()));
         }
+    }
+
+    private Optional<ApiError> refusalOfCordons(AlterConfigsResource resource) {
+        Change change = changes(resource).get(CordonCheck.KEY);
+        if (change instanceof IncrementalAlterConfigs.Set set) {
+            return cordons.refusalOf(resource.resourceName(), set.value());
+        }
+        return change instanceof IncrementalAlterConfigs.Append append
+                ? cordons.refusalOf(resource.resourceName(), append.values())
+                : Optional.empty();
     }
 
     private static Optional<ApiError> unknownOperation(AlterConfigsResource resource) {

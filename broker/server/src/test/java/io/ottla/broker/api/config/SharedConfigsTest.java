@@ -82,7 +82,7 @@ class SharedConfigsTest {
                 IncrementalAlterConfigsResponse::read);
         IncrementalAlterConfigsResponse response = callBoth(
                 new IncrementalAlterConfigsHandler(active, ownConfig(active), levels),
-                IncrementalAlterConfigsHandler.ofController(active, ownConfig(active), levels),
+                IncrementalAlterConfigsHandler.ofController(active, ownConfig(active), levels, CordonCheck.DONE_BY_BROKER),
                 request,
                 IncrementalAlterConfigsResponse::read);
 
@@ -107,7 +107,7 @@ class SharedConfigsTest {
                 new AlterConfigsHandler(single, ownConfig(single)), VERSION, request, AlterConfigsResponse::read);
         AlterConfigsResponse response = callBoth(
                 new AlterConfigsHandler(active, ownConfig(active)),
-                new AlterConfigsHandler(active),
+                new AlterConfigsHandler(active, CordonCheck.DONE_BY_BROKER),
                 request,
                 AlterConfigsResponse::read);
 

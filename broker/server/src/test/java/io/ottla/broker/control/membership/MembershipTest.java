@@ -19,11 +19,13 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
+import io.ottla.controller.image.MetadataVersion;
 import io.ottla.storage.disk.DiskCall;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -40,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the registration of a broker and its heartbeats. */
@@ -222,6 +225,21 @@ class MembershipTest {
 
         pass(INTERVAL_MS);
         assertThat(controller.heartbeats).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 1", "17, 2"})
+    void aBrokerRegistersAgainOnceTheMetadataVersionHasLogDirectories(short level, int registrations) {
+        var unused = membership.join();
+        pass(0);
+        ImageBuilder builder = new ImageBuilder(controller.image);
+        builder.apply(new FeatureLevelRecord().name(MetadataVersion.FEATURE).featureLevel(level));
+        builder.apply(new RegisterBrokerRecord().brokerId(1).brokerEpoch(membership.epoch()));
+        controller.image = builder.image();
+
+        pass(INTERVAL_MS);
+
+        assertThat(controller.registrations).hasSize(registrations);
     }
 
     /** The controller keeps the session of a killed broker open for some seconds. The broker may start again sooner. */
