@@ -47,17 +47,22 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
     /** The reply holds the outcomes in the order of the topics. */
     @Override
     public Decision<List<Outcome>> decide(DecisionInput input, Allowance allowance) {
+        if (topics.stream().mapToLong(growth -> newPartitions(growth, input)).sum() > Decision.ATOMIC_RECORDS_MAX) {
+            return new Decision.Rejected<>(Decision.TOO_MANY_RECORDS);
+        }
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         for (Growth growth : topics) {
             outcomes.add(new Outcome(growth.topic(), grow(growth, input, allowance, records)));
-            if (records.size() > Decision.ATOMIC_RECORDS_MAX) {
-                // An early refusal saves placing the remaining topics. With validateOnly, this is the only check of the
-                // limit, since no records are written.
-                return new Decision.Rejected<>(Decision.TOO_MANY_RECORDS);
-            }
         }
         return Decision.ifRoom(records, outcomes, validateOnly, input);
+    }
+
+    private static long newPartitions(Growth growth, DecisionInput input) {
+        TopicImage topic = input.image().topics().topic(growth.topic());
+        return topic == null
+                ? 0
+                : Math.max(0, (long) growth.count() - topic.partitions().size());
     }
 
     private Optional<ApiError> grow(
@@ -132,10 +137,6 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
 
     private static TopicLayout placed(int count, TopicImage topic, DecisionInput input) {
         int additional = count - topic.partitions().size();
-        if (additional > Decision.ATOMIC_RECORDS_MAX) {
-            // Placing so many partitions would take long. Kafka places them, and refuses them afterwards.
-            return new TopicLayout.Refused(Decision.TOO_MANY_RECORDS);
-        }
         try {
             return TopicLayout.place(additional, replicationFactor(topic), input);
         } catch (PlacementException e) {

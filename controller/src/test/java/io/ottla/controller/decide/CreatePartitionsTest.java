@@ -85,7 +85,9 @@ final class CreatePartitionsTest {
 
     @Test
     void aHugeCountIsRefused() {
-        assertThat(grow(Integer.MAX_VALUE, null)).contains(Decision.TOO_MANY_RECORDS);
+        CreatePartitions.Growth growth = new CreatePartitions.Growth("t", Integer.MAX_VALUE, Optional.empty());
+
+        assertThat(cluster.refuse(new CreatePartitions(List.of(growth), false))).isEqualTo(Decision.TOO_MANY_RECORDS);
     }
 
     @ParameterizedTest

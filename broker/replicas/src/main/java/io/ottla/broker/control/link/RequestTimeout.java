@@ -32,6 +32,7 @@ final class RequestTimeout {
             case AddRaftVoterRequest add -> add.timeoutMs();
             default -> LONGEST_MS;
         };
-        return Math.clamp(askedMs, 0, LONGEST_MS);
+        // The controller decides what a timeout of 0 or less means: some APIs refuse it, and others ignore it.
+        return askedMs <= 0 ? LONGEST_MS : Math.min(askedMs, LONGEST_MS);
     }
 }

@@ -50,7 +50,7 @@ final class AlterPartitionReassignmentsHandler
 
     @Override
     public ErrorCode refusal(AlterPartitionReassignmentsRequest request) {
-        return Deadline.refusal(request.timeoutMs());
+        return Deadline.refusal(request.timeoutMs(), request.topics());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.ottla.broker.api.topic;
 
-import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -48,7 +47,8 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
         if (GrowthField.isIn(request) && !context.access().may(Operation.ALTER)) {
             return new Permit.Refused<>(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
         }
-        return Parted.topics(context, Operation.ALTER, request.topics(), CreatePartitionsTopic::name)
+        return topicsOf(request)
+                .byRight(context, Operation.ALTER)
                 .permit(
                         request::topics,
                         (response, refused, error) -> response.results(Parted.joined(
@@ -60,21 +60,18 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     @Override
     public ErrorCode refusal(CreatePartitionsRequest request) {
-        return Deadline.refusal(request.timeoutMs());
+        return Deadline.refusal(request.timeoutMs(), topicsOf(request).valid());
     }
 
     @Override
     public void handle(
             RequestContext context, CreatePartitionsRequest request, Responder<CreatePartitionsResponse> responder) {
-        DuplicateNames<String> names = new DuplicateNames<>();
-        request.topics().forEach(topic -> names.add(topic.name()));
+        NamedTopics<CreatePartitionsTopic> topics = topicsOf(request);
         List<CreatePartitionsTopicResult> refused = new ArrayList<>();
         ApiError duplicate = new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
-        names.repeated().forEach(name -> refused.add(result(name, Optional.of(duplicate))));
-        List<Growth> wanted = request.topics().stream()
-                .filter(topic -> !names.isRepeated(topic.name()))
-                .map(CreatePartitionsHandler::growth)
-                .toList();
+        topics.repeatedNames().forEach(name -> refused.add(result(name, Optional.of(duplicate))));
+        List<Growth> wanted =
+                topics.valid().stream().map(CreatePartitionsHandler::growth).toList();
         var metered = new MeteredMutation<>(
                 new CreatePartitions(wanted, request.validateOnly(), GrowthField.isIn(request)),
                 quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
@@ -93,6 +90,10 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
         List<CreatePartitionsTopicResult> results = new ArrayList<>();
         request.topics().forEach(topic -> results.add(result(topic.name(), Optional.of(new ApiError(error, null)))));
         return Optional.of(new CreatePartitionsResponse().results(results));
+    }
+
+    private static NamedTopics<CreatePartitionsTopic> topicsOf(CreatePartitionsRequest request) {
+        return new NamedTopics<>(request.topics(), CreatePartitionsTopic::name);
     }
 
     private static Growth growth(CreatePartitionsTopic topic) {

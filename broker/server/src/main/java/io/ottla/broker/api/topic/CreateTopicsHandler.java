@@ -1,6 +1,5 @@
 package io.ottla.broker.api.topic;
 
-import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -67,7 +66,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         boolean mayAll = context.access().sees(Operation.CREATE);
         Permit<CreateTopicsRequest, CreateTopicsResponse> permit = mayAll
                 ? Permit.whole()
-                : Parted.topics(context, Operation.CREATE, request.topics(), CreatableTopic::name)
+                : topicsOf(request)
+                        .byRight(context, Operation.CREATE)
                         .permit(
                                 request::topics,
                                 (response, refused, error) -> response.topics(Parted.joined(
@@ -104,21 +104,16 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
 
     @Override
     public ErrorCode refusal(CreateTopicsRequest request) {
-        return Deadline.refusal(request.timeoutMs());
+        return Deadline.refusal(request.timeoutMs(), topicsOf(request).valid());
     }
 
     @Override
     public void handle(RequestContext context, CreateTopicsRequest request, Responder<CreateTopicsResponse> responder) {
         List<CreatableTopicResult> refused = new ArrayList<>();
-        List<NewTopic> wanted = new ArrayList<>();
-        DuplicateNames<String> names = new DuplicateNames<>();
-        request.topics().forEach(topic -> names.add(topic.name()));
-        for (CreatableTopic topic : request.topics()) {
-            if (!names.isRepeated(topic.name())) {
-                wanted.add(newTopic(topic));
-            }
-        }
-        names.repeated()
+        NamedTopics<CreatableTopic> topics = topicsOf(request);
+        List<NewTopic> wanted =
+                topics.valid().stream().map(CreateTopicsHandler::newTopic).toList();
+        topics.repeatedNames()
                 .forEach(name ->
                         refused.add(failed(name, new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."))));
         Optional<RestoreField> restore = RestoreField.in(request);
@@ -141,6 +136,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         List<CreatableTopicResult> results = new ArrayList<>();
         request.topics().forEach(topic -> results.add(failed(topic.name(), new ApiError(error, null))));
         return Optional.of(new CreateTopicsResponse().topics(results));
+    }
+
+    private static NamedTopics<CreatableTopic> topicsOf(CreateTopicsRequest request) {
+        return new NamedTopics<>(request.topics(), CreatableTopic::name);
     }
 
     private static NewTopic newTopic(CreatableTopic topic) {

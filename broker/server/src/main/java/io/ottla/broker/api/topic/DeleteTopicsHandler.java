@@ -63,7 +63,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
 
     @Override
     public ErrorCode refusal(DeleteTopicsRequest request) {
-        return Deadline.refusal(request.timeoutMs());
+        return Deadline.refusal(request.timeoutMs(), Targets.of(request).valid());
     }
 
     @Override

@@ -52,7 +52,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, Elect
 
     @Override
     public ErrorCode refusal(ElectLeadersRequest request) {
-        return Deadline.refusal(request.timeoutMs());
+        return Deadline.refusal(request.timeoutMs(), request.topicPartitions());
     }
 
     @Override
