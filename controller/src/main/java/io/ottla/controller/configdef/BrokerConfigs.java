@@ -168,7 +168,7 @@ public final class BrokerConfigs {
         for (ConfigKey key : definitions.keys()) {
             String text = overrides.get(key.name());
             if (text != null) {
-                values.put(key.name(), key.type().parse(key.name(), text));
+                values.put(key.name(), key.parseUnchecked(text));
             } else {
                 values.putIfAbsent(key.name(), key.defaultValue());
             }

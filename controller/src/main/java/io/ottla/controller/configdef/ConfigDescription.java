@@ -25,6 +25,10 @@ public record ConfigDescription(
         return new ConfigDescription(name, value, other, readOnly, sensitive, typeId, synonyms);
     }
 
+    ConfigDescription withValue(String other) {
+        return new ConfigDescription(name, other, source, readOnly, sensitive, typeId, synonyms);
+    }
+
     /** The value of the key, or of a synonym, in one layer. */
     public record Synonym(String name, String value, ConfigSource source) {
 

@@ -85,7 +85,7 @@ public final class ConfigDescriptions {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfTopic(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))
                             .orElse(List.of());
-                    String value = ConfigType.format(values.get(key.name()));
+                    String value = shown(key, values, overrides);
                     return describe(key, value, overrides.containsKey(key.name()), ConfigSource.TOPIC, defaults);
                 })
                 .toList();
@@ -95,12 +95,12 @@ public final class ConfigDescriptions {
      * Describes all keys of a newly created topic. As in Kafka, some sources differ from {@link #ofTopic}. For example,
      * a broker's file may set {@code log.roll.hours} but not {@code log.roll.ms}. Then this method gives
      * {@code segment.ms} the source {@link ConfigSource#STATIC_BROKER}. {@code ofTopic} gives it
-     * {@link ConfigSource#DEFAULT}.
+     * {@link ConfigSource#DEFAULT}. The topic's own values are described as they were typed.
      */
     public List<ConfigDescription> ofNewTopic(Map<String, String> overrides) {
         return ofTopic(overrides).stream()
                 .map(config -> overrides.containsKey(config.name())
-                        ? config
+                        ? config.withValue(overrides.get(config.name()))
                         : config.from(broker.sourceOfTopicDefault(config.name())))
                 .toList();
     }
@@ -112,16 +112,23 @@ public final class ConfigDescriptions {
      */
     public List<ConfigDescription> ofGroup(Map<String, String> overrides) {
         ConfigValues values = broker.groupValues(overrides);
-        return visibleKeys(ConfigDefinitions.group(), overrides)
+        return ConfigDefinitions.group().keys().stream()
+                .filter(key -> isVisible(key, overrides) || isSetForBroker(key))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfGroup(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))
                             .orElseGet(() -> List.of(new ConfigDescription.Synonym(
                                     key.name(), key.defaultText(), ConfigSource.DEFAULT)));
-                    String value = ConfigType.format(values.get(key.name()));
+                    String value = shown(key, values, overrides);
                     return describe(key, value, overrides.containsKey(key.name()), ConfigSource.GROUP, defaults);
                 })
                 .toList();
+    }
+
+    private boolean isSetForBroker(ConfigKey groupKey) {
+        return BrokerConfigs.brokerKeyOfGroup(groupKey.name())
+                .filter(broker.given()::containsKey)
+                .isPresent();
     }
 
     /**
@@ -140,9 +147,20 @@ public final class ConfigDescriptions {
                 .toList();
     }
 
-    /** Internal keys are visible only when they are set. */
     private static Stream<ConfigKey> visibleKeys(ConfigDefinitions definitions, Map<String, String> overrides) {
-        return definitions.keys().stream().filter(key -> !key.internal() || overrides.containsKey(key.name()));
+        return definitions.keys().stream().filter(key -> isVisible(key, overrides));
+    }
+
+    /** Internal keys are visible only when they are set. */
+    private static boolean isVisible(ConfigKey key, Map<String, String> overrides) {
+        return !key.internal() || overrides.containsKey(key.name());
+    }
+
+    /** As in Kafka, the value of an internal key is shown as it was typed. */
+    private static String shown(ConfigKey key, ConfigValues values, Map<String, String> overrides) {
+        return key.internal() && overrides.containsKey(key.name())
+                ? overrides.get(key.name())
+                : ConfigType.format(values.get(key.name()));
     }
 
     private static ConfigDescription describe(

@@ -29,12 +29,17 @@ public record ConfigKey(
      * @throws InvalidConfigException when the value is invalid
      */
     public Object parse(String text) {
-        Object value = text == null ? null : type.parse(name, text);
-        if (rule instanceof ConfigRule.ListOf && value instanceof List<?> list) {
-            value = List.copyOf(new LinkedHashSet<>(list));
-        }
+        Object value = text == null ? null : parseUnchecked(text);
         rule.check(name, value);
         return value;
+    }
+
+    /** Converts a stored text, whose value may break today's rule. Like {@link #parse}, it drops a list's repeated entries. */
+    Object parseUnchecked(String text) {
+        Object value = type.parse(name, text);
+        return rule instanceof ConfigRule.ListOf && value instanceof List<?> list
+                ? List.copyOf(new LinkedHashSet<>(list))
+                : value;
     }
 
     /**

@@ -23,6 +23,7 @@ public final class DynamicBrokerCheck {
 
     /** The numbers of threads. One change may at most double or halve them. */
     private static final List<String> THREAD_COUNTS = List.of(
+            "num.network.threads",
             "num.io.threads",
             "num.replica.fetchers",
             "num.recovery.threads.per.data.dir",
@@ -106,7 +107,8 @@ public final class DynamicBrokerCheck {
                 throw onlyAtRestart(name);
             }
         });
-        for (String name : List.of("config.providers", "metric.reporters", "principal.builder.class")) {
+        for (String name : List.of(
+                "config.providers", "metric.reporters", "principal.builder.class", "ssl.engine.factory.class")) {
             Object wanted = proposed.get(name);
             if (!Objects.equals(current.get(name), wanted)
                     && !Objects.equals(
@@ -167,7 +169,7 @@ public final class DynamicBrokerCheck {
     private static boolean hasValidValue(String name, String value) {
         Optional<ConfigKey> key = dynamicKey(BrokerSynonyms.withoutListener(name));
         try {
-            key.ifPresent(known -> known.parse(value));
+            key.ifPresent(known -> checkValue(known, value));
             return true;
         } catch (InvalidConfigException e) {
             return false;
@@ -183,7 +185,7 @@ public final class DynamicBrokerCheck {
 
     private static void parse(ConfigKey key, String value) {
         try {
-            key.parse(value);
+            checkValue(key, value);
         } catch (InvalidConfigException e) {
             throw new InvalidConfigException(ErrorCode.INVALID_REQUEST, e.getMessage());
         }
@@ -208,6 +210,13 @@ public final class DynamicBrokerCheck {
                 && value != null
                 && key.type().parse(key.name(), value) instanceof List<?> entries
                 && Set.copyOf(entries).size() < entries.size();
+    }
+
+    private static void checkValue(ConfigKey key, String value) {
+        key.parse(value);
+        if (key.name().equals(AddressLimits.KEY) && AddressLimits.parse(value).isEmpty()) {
+            throw InvalidConfigException.of(key.name(), value, "Expected " + AddressLimits.ALLOWED);
+        }
     }
 
     /** Refuses new connection limits below 1. No client could connect to raise the limit again. */

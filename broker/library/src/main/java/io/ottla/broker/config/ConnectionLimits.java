@@ -1,22 +1,19 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.controller.configdef.AddressLimits;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the limits on connections, which may change while the broker runs. */
 public final class ConnectionLimits {
-    /** An address, with or without brackets, and its limit. */
-    private static final Pattern OVERRIDE = Pattern.compile("\\[?([0-9a-zA-Z\\-%._:]*)]?\\s*:\\s*([0-9]+)");
-
     private ConnectionLimits() {}
 
     /** @throws SettingsException when a limit for a single address or listener is malformed */
@@ -33,21 +30,9 @@ public final class ConnectionLimits {
     }
 
     private static Map<String, Integer> maxPerIpOverrides(ConfigValues values) {
-        String key = "max.connections.per.ip.overrides";
-        String text = values.text(key).trim();
-        Map<String, Integer> overrides = new LinkedHashMap<>();
-        for (String entry : text.isEmpty() ? new String[0] : text.split("\\s*,\\s*")) {
-            Matcher matcher = OVERRIDE.matcher(entry);
-            if (!matcher.matches()) {
-                throw SettingsException.wrong(key, text, "a list of address:limit");
-            }
-            try {
-                overrides.put(matcher.group(1), Integer.parseInt(matcher.group(2)));
-            } catch (NumberFormatException e) {
-                throw SettingsException.wrong(key, text, "limits up to " + Integer.MAX_VALUE);
-            }
-        }
-        return Map.copyOf(overrides);
+        String text = values.text(AddressLimits.KEY);
+        return AddressLimits.parse(text)
+                .orElseThrow(() -> SettingsException.wrong(AddressLimits.KEY, text, AddressLimits.ALLOWED));
     }
 
     /** For each listener, the value of {@code listener.name.<listener>.<name>}. */

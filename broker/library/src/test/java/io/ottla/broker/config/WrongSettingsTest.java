@@ -38,8 +38,8 @@ class WrongSettingsTest {
         ottla.console.listener    | 9405             | host:port, or :port for this machine alone
         ottla.metrics.listener    | 9404             | host:port, or :port for every address
         ottla.metrics.listener    | localhost:99999  | host:port, or :port for every address
-        max.connections.per.ip.overrides | here      | a list of address:limit
-        max.connections.per.ip.overrides | a:2147483648 | limits up to 2147483647
+        max.connections.per.ip.overrides | here      | a list of address:limit, with limits up to 2147483647
+        max.connections.per.ip.overrides | a:2147483648 | a list of address:limit, with limits up to 2147483647
         listener.name.plaintext.max.connections | ten | a whole number, at least 0
         """)
     void theMessageNamesKeyValueAndWhatIsAllowed(String key, String value, String allowed) {
