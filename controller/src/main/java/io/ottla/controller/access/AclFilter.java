@@ -16,6 +16,14 @@ public record AclFilter(
     public static final byte ANY = 1;
     public static final byte MATCH = 2;
 
+    /** False if a field has a code without a meaning. Such a filter matches nothing. */
+    public boolean isKnown() {
+        return (resourceType == ANY || ResourceKind.isKnown(resourceType))
+                && (patternType == ANY || patternType == MATCH || Acl.isPatternType(patternType))
+                && (operation == ANY || Operation.isKnown(operation))
+                && (permissionType == ANY || permissionType == Acl.ALLOW || permissionType == Acl.DENY);
+    }
+
     public boolean matches(Acl acl) {
         return matches(resourceType, acl.resourceType())
                 && matchesName(acl)

@@ -9,6 +9,7 @@ import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.message.AddRaftVoterRequest;
 import io.ottla.wire.message.AddRaftVoterResponse;
 import java.util.List;
+import java.util.Locale;
 
 /** AddRaftVoter, versions 0 and 1: makes an observer a voter. An operator or the observer itself sends the request. */
 public final class AddRaftVoterMessages {
@@ -48,7 +49,8 @@ public final class AddRaftVoterMessages {
                     ErrorCode.INVALID_REQUEST, "The request names no voter by its id and directory id.");
         }
         List<Voter.Endpoint> endpoints = request.listeners().stream()
-                .map(listener -> new Voter.Endpoint(listener.name(), listener.host(), listener.port()))
+                .map(listener ->
+                        new Voter.Endpoint(listener.name().toUpperCase(Locale.ROOT), listener.host(), listener.port()))
                 .toList();
         if (!quorum.isReachable(endpoints)) {
             return CheckedChange.refused(

@@ -35,9 +35,6 @@ record KnownToken(String id, DelegationToken token) {
             return Decision.reject(ErrorCode.DELEGATION_TOKEN_NOT_FOUND, null);
         }
         DelegationToken token = tokens.get(id.get());
-        if (token.isExpired(input.nowMs())) {
-            return Decision.reject(ErrorCode.DELEGATION_TOKEN_EXPIRED, null);
-        }
         if (!token.owner().equals(client) && !token.renewers().contains(client)) {
             return Decision.reject(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH, null);
         }
@@ -45,9 +42,13 @@ record KnownToken(String id, DelegationToken token) {
     }
 
     /**
-     * Sets the time at which the token expires, within its maximum lifetime. The reply is the time that was set.
+     * Sets the time at which the token expires, within its maximum lifetime. The reply is the time that was set. A token
+     * that has expired stays so.
      */
-    Decision<Long> expiringAt(long timeMs) {
+    Decision<Long> expiringAt(long timeMs, long nowMs) {
+        if (token.isExpired(nowMs)) {
+            return Decision.reject(ErrorCode.DELEGATION_TOKEN_EXPIRED, null);
+        }
         DelegationToken changed = token.expiringAt(Math.min(timeMs, token.maxTimestamp()));
         return Decision.of(List.of(new VersionedRecord(changed.toRecord(id), 0)), changed.expirationTimestamp());
     }

@@ -18,6 +18,9 @@ public record RenewDelegationToken(OctetString hmac, String client, long periodM
     public Decision<Long> decide(DecisionInput input) {
         long longestMs = input.rules().tokens().expiryMs();
         return KnownToken.change(
-                input, hmac, client, known -> known.expiringAt(TokenRules.after(input.nowMs(), periodMs, longestMs)));
+                input,
+                hmac,
+                client,
+                known -> known.expiringAt(TokenRules.after(input.nowMs(), periodMs, longestMs), input.nowMs()));
     }
 }

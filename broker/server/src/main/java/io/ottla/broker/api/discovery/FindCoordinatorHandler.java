@@ -64,8 +64,12 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
     @Override
     public Permit<FindCoordinatorRequest, FindCoordinatorResponse> permit(
             RequestContext context, FindCoordinatorRequest request) {
-        if (request.keyType() == SHARE) {
+        if (request.keyType() == SHARE && context.apiVersion() >= FIRST_VERSION_WITH_SHARE) {
             return Permit.cluster(context, Operation.CLUSTER_ACTION);
+        }
+        if (request.keyType() != GROUP && request.keyType() != TRANSACTION) {
+            // The request is invalid, and its response tells nothing.
+            return Permit.whole();
         }
         boolean ofGroup = request.keyType() == GROUP;
         ResourceKind kind = ofGroup ? ResourceKind.GROUP : ResourceKind.TRANSACTIONAL_ID;

@@ -54,16 +54,18 @@ public final class AlterReplicaLogDirsHandler
         moves.order(orders, taken -> responder.send(response(orders, taken)));
     }
 
+    /** If the request names a partition several times, its last log directory counts. */
     private static List<ReplicaMoves.Order> orders(AlterReplicaLogDirsRequest request) {
-        List<ReplicaMoves.Order> orders = new ArrayList<>();
+        Map<TopicPartition, ReplicaMoves.Order> orders = new LinkedHashMap<>();
         for (AlterReplicaLogDir dir : request.dirs()) {
             for (AlterReplicaLogDirTopic topic : dir.topics()) {
-                for (int partition : topic.partitions()) {
-                    orders.add(new ReplicaMoves.Order(new TopicPartition(topic.name(), partition), dir.path()));
+                for (int index : topic.partitions()) {
+                    TopicPartition partition = new TopicPartition(topic.name(), index);
+                    orders.put(partition, new ReplicaMoves.Order(partition, dir.path()));
                 }
             }
         }
-        return orders;
+        return List.copyOf(orders.values());
     }
 
     private static AlterReplicaLogDirsResponse response(List<ReplicaMoves.Order> orders, List<ErrorCode> taken) {

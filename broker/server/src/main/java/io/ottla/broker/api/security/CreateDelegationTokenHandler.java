@@ -43,10 +43,10 @@ final class CreateDelegationTokenHandler
     public Permit<CreateDelegationTokenRequest, CreateDelegationTokenResponse> permit(
             RequestContext context, CreateDelegationTokenRequest request) {
         Principal owner = owner(context, request);
-        // An invalid request passes here. Its client gets the error from refusal().
+        // A client that may not use tokens passes here, and gets the error from refusal().
         return Permit.of(
                 owner.equals(context.principal())
-                        || refusal(context, request) != ErrorCode.NONE
+                        || TokenRequests.refusal(context.principal()) != ErrorCode.NONE
                         || context.access().may(Operation.CREATE_TOKENS, ResourceKind.USER, owner.toString()),
                 ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED);
     }

@@ -82,7 +82,7 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
                         new DeleteAcls(filters),
                         new ControllerAnswer<>(
                                 responder,
-                                DeleteAclsHandler::response,
+                                removed -> response(filters, removed),
                                 error -> allFailed(request, error.code(), error.message())));
     }
 
@@ -97,14 +97,21 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
                 filter.permissionType());
     }
 
-    private static DeleteAclsResponse response(List<List<Acl>> removed) {
-        return new DeleteAclsResponse()
-                .filterResults(removed.stream()
-                        .map(acls -> new DeleteAclsFilterResult()
-                                .matchingAcls(acls.stream()
-                                        .map(DeleteAclsHandler::matching)
-                                        .toList()))
-                        .toList());
+    /** @param removed the ACLs that each filter has matched */
+    private static DeleteAclsResponse response(List<AclFilter> filters, List<List<Acl>> removed) {
+        List<DeleteAclsFilterResult> results = new ArrayList<>();
+        for (int i = 0; i < filters.size(); i++) {
+            DeleteAclsFilterResult result = new DeleteAclsFilterResult()
+                    .matchingAcls(removed.get(i).stream()
+                            .map(DeleteAclsHandler::matching)
+                            .toList());
+            if (!filters.get(i).isKnown()) {
+                result.errorCode(ErrorCode.INVALID_REQUEST.code())
+                        .errorMessage("A type or the operation of this filter is unknown");
+            }
+            results.add(result);
+        }
+        return new DeleteAclsResponse().filterResults(results);
     }
 
     private static DeleteAclsFilterResult result(AclStore.Deletion deletion) {

@@ -82,7 +82,8 @@ class SharedConfigsTest {
                 IncrementalAlterConfigsResponse::read);
         IncrementalAlterConfigsResponse response = callBoth(
                 new IncrementalAlterConfigsHandler(active, ownConfig(active), levels),
-                IncrementalAlterConfigsHandler.ofController(active, ownConfig(active), levels, CordonCheck.DONE_BY_BROKER),
+                IncrementalAlterConfigsHandler.ofController(
+                        active, ownConfig(active), levels, CordonCheck.DONE_BY_BROKER),
                 request,
                 IncrementalAlterConfigsResponse::read);
 
