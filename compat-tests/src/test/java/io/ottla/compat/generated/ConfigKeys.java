@@ -56,10 +56,12 @@ final class ConfigKeys {
         });
     }
 
-    /** Returns a struct with the {@code name} and a {@code value} of a key whose name matches. */
-    ObjectNode draw(int resourceType, String namePattern, Dice dice) {
-        JsonNode key = dice.oneOf(byResourceType.get(resourceType).stream()
-                .filter(each -> each.get("name").asText().matches(namePattern))
+    /** Returns a struct with the {@code name} and a {@code value} of a key, as a {@link Story} asks for it. */
+    ObjectNode draw(JsonNode wanted, Dice dice) {
+        JsonNode key = dice.oneOf(byResourceType.get(wanted.get("keyOf").asInt()).stream()
+                .filter(each ->
+                        each.get("name").asText().matches(wanted.path("like").asText(".*")))
+                .filter(each -> !(wanted.has("dynamic") && each.get("read_only").asBoolean()))
                 .toList());
         return Json.object().put("name", key.get("name").asText()).put("value", dice.oneOf(valuesFor(key, dice)));
     }

@@ -40,7 +40,7 @@ class GeneratedRequestsTest {
         while (search.requests() < REQUESTS) {
             try (Comparison comparison = Comparison.start(layout, folder.resolve("from-seed-" + seed))) {
                 if (seed == FIRST_SEED) {
-                    StoredSequences.all(STORIES).forEach((name, sequence) -> search.run(comparison, sequence, name));
+                    StoredSequences.all(STORIES).forEach((name, sequence) -> search.replay(comparison, sequence, name));
                 }
                 ConfigKeys keys = new ConfigKeys(comparison.kafka());
                 long end = Math.min(REQUESTS, search.requests() + REQUESTS_OF_ONE_CLUSTER);

@@ -97,9 +97,7 @@ final class Generator {
         if (!written.isObject()) {
             return written;
         }
-        ObjectNode struct = written.has("keyOf")
-                ? keys.draw(written.get("keyOf").asInt(), written.path("like").asText(".*"), dice)
-                : Json.object();
+        ObjectNode struct = written.has("keyOf") ? keys.draw(written, dice) : Json.object();
         written.forEachEntry((name, value) -> struct.set(name, chosen(value)));
         return struct;
     }

@@ -22,10 +22,22 @@ final class Search {
     private final Map<String, Integer> races = new TreeMap<>();
     private long requests;
 
-    /** @param origin tells how to get this sequence again */
+    /**
+     * Runs a generated sequence, whose requests count.
+     *
+     * @param origin tells how to get this sequence again
+     */
     void run(Comparison comparison, Sequence sequence, String origin) {
         Outcome outcome = comparison.run(sequence, Pace.QUICK);
         requests += outcome.compared();
+        examine(comparison, sequence, outcome, origin);
+    }
+
+    void replay(Comparison comparison, Sequence stored, String name) {
+        examine(comparison, stored, comparison.run(stored, Pace.QUICK), name);
+    }
+
+    private void examine(Comparison comparison, Sequence sequence, Outcome outcome, String origin) {
         Difference found = outcome.difference().orElse(null);
         if (found == null || kinds.contains(found.kind())) {
             return;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code {oneOf: [a, b]}} stands for one of these values.
  *   <li>{@code {keyOf: 2, like: 'log.*'}} gets the {@code name} and a {@code value} of a configuration key of this type of
- *       resource.
+ *       resource. With {@code dynamic: true}, the key is one that a running broker can change.
  *   <li>{@code fixed: ['validateOnly']} names the fields of a step that get no odd value.
  * </ul>
  *
