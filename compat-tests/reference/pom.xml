@@ -14,6 +14,11 @@
 
   <properties>
     <scala.release>2.13</scala.release>
+
+    <!-- The versions that Kafka ships with, so that an update of Ottla's libraries cannot change Kafka's verdict on a batch. -->
+    <lz4.version>1.11.2</lz4.version>
+    <snappy.version>1.1.10.7</snappy.version>
+    <zstd.version>1.5.7-17</zstd.version>
   </properties>
 
   <dependencies>

@@ -92,6 +92,14 @@ class PluginLibrariesTest {
         assertSameVersions(reference, IN_POMS);
     }
 
+    /** Otherwise an update of a codec would change the verdicts of both brokers, and no comparison would show it. */
+    @Test
+    void theReferenceRunsWithKafkasCodecs() {
+        for (String codec : Set.of("lz4-java", "snappy-java", "zstd-jni")) {
+            assertThat(reference).containsEntry(codec, IN_POMS.get(codec));
+        }
+    }
+
     /** Kafka's POMs do not name the libraries of its libraries, such as jackson-core. */
     @Test
     void pluginsSeeTheVersionsThatTheReferenceRunsWith() {
