@@ -11,7 +11,7 @@ import io.ottla.wire.batch.Sequence;
  *
  * <pre>
  *   producer            epoch       first sequence
- *   unknown             any         any; 0 from transaction version 2 on
+ *   unknown             from -1     any; 0 from transaction version 2 on
  *   known, no records   same        0
  *   known               same        last + 1
  *   known               higher      0
@@ -27,14 +27,15 @@ final class AppendRules {
 
     private AppendRules() {}
 
-    /** Refuses an epoch that is lower than the latest. */
+    /** Refuses an epoch that is lower than the latest. That of an unknown producer is -1. */
     static AppendVerdict.Rejected fenced(ProducerState known, ProducerAppend append, TopicPartition partition) {
-        if (known != null && append.producerEpoch() < known.epoch()) {
+        short latest = known == null ? RecordBatch.NO_PRODUCER_EPOCH : known.epoch();
+        if (append.producerEpoch() < latest) {
             return reject(
                     ErrorCode.INVALID_PRODUCER_EPOCH,
                     append,
                     partition,
-                    "its epoch is " + append.producerEpoch() + ", but the latest one is " + known.epoch());
+                    "its epoch is " + append.producerEpoch() + ", but the latest one is " + latest);
         }
         return null;
     }

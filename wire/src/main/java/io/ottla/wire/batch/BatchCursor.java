@@ -32,6 +32,13 @@ public final class BatchCursor {
         this.next = buffer.position();
     }
 
+    /** Tells if the buffer's first batch states a possible length, and has that many bytes. */
+    public static boolean hasCompleteBatch(ByteBuffer buffer) {
+        int left = buffer.remaining() - RecordBatch.LENGTH_PREFIX_SIZE;
+        int length = left < 0 ? 0 : buffer.getInt(buffer.position() + RecordBatch.LENGTH);
+        return length >= SMALLEST_LENGTH && length <= left;
+    }
+
     /**
      * Moves to the next batch.
      *

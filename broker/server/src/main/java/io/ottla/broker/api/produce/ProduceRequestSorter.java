@@ -18,6 +18,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.BatchAdmission;
+import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRules;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.RecordBatch;
@@ -256,11 +257,11 @@ final class ProduceRequestSorter {
         return internal ? ErrorCode.INVALID_TOPIC_EXCEPTION : ErrorCode.NONE;
     }
 
-    /** Tells if any batch of the request belongs to a transaction. */
+    /** Tells if any batch of the request is marked as transactional. */
     static boolean hasTransactional(ProduceRequest request) {
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
-                if (isTransactional(bytes(partition))) {
+                if (hasTransactionalFlag(bytes(partition))) {
                     return true;
                 }
             }
@@ -277,11 +278,11 @@ final class ProduceRequestSorter {
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
                 ByteBuffer bytes = bytes(partition);
-                if (!isTransactional(bytes)) {
-                    continue;
-                }
-                if (request.transactionalId() == null) {
+                if (request.transactionalId() == null && hasTransactionalFlag(bytes)) {
                     return ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+                }
+                if (request.transactionalId() == null || !isTransactional(bytes)) {
+                    continue;
                 }
                 long batchProducerId = RecordBatch.at(bytes, bytes.position()).producerId();
                 if (producerId != RecordBatch.NO_PRODUCER_ID && producerId != batchProducerId) {
@@ -293,13 +294,19 @@ final class ProduceRequestSorter {
         return ErrorCode.NONE;
     }
 
-    /** Reads only the batch's header, because the batch has not been checked yet. */
+    /** A batch without a producer id belongs to no transaction, whatever its flag says. */
     private static boolean isTransactional(ByteBuffer bytes) {
+        return hasTransactionalFlag(bytes)
+                && RecordBatch.at(bytes, bytes.position()).hasProducerId();
+    }
+
+    /** Reads only the batch's header, because the batch has not been checked yet. */
+    private static boolean hasTransactionalFlag(ByteBuffer bytes) {
         if (bytes.remaining() < RecordBatch.HEADER_SIZE) {
             return false;
         }
         RecordBatch batch = RecordBatch.at(bytes, bytes.position());
-        return batch.magic() == RecordBatch.MAGIC && batch.isTransactional() && batch.hasProducerId();
+        return batch.magic() == RecordBatch.MAGIC && batch.isTransactional() && BatchCursor.hasCompleteBatch(bytes);
     }
 
     private static ByteBuffer bytes(ProduceRequest.PartitionProduceData partition) {
