@@ -10,7 +10,7 @@ public sealed interface Admission {
      * {@code LogAppendTime}, it also writes the append time.
      *
      * @param repacked whether the records were copied into a new batch, for example to compress them
-     * @param corrected whether the producer had written wrong offsets, or a wrong largest timestamp
+     * @param corrected whether the producer had written wrong offsets, a wrong largest timestamp or an irregular form
      * @param unpackedBytes the size to which the check has unpacked the records; 0 if it has not
      */
     record Admitted(RecordBatch batch, boolean repacked, boolean corrected, int unpackedBytes) implements Admission {}

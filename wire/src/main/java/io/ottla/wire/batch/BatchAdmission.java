@@ -29,7 +29,9 @@ import java.util.Optional;
  *
  * <p>A batch with a plausible header and invalid records is refused only if it is unpacked.
  *
- * <p>If the records are checked one by one, a wrong largest timestamp in the header is corrected in place.
+ * <p>If the records are checked one by one, a wrong largest timestamp in the header is corrected in place. A batch that
+ * only Java's consumer can read is rebuilt, so that librdkafka gets its records too ({@link FrameForms}, {@link
+ * FieldReader}).
  */
 public final class BatchAdmission {
     /** The first version of Produce requests that may hold zstd batches (KIP-110). */
@@ -84,6 +86,9 @@ public final class BatchAdmission {
                         UNSUPPORTED_COMPRESSION_TYPE,
                         "Produce requests of version " + produceVersion + " cannot hold zstd batches");
             }
+            if (produceVersion < PRODUCE_VERSION_WITH_ZSTD && batch.compressionId() > Compression.ZSTD.id()) {
+                return unknownCompression(batch);
+            }
             if (cursor.advance()) {
                 return refuse(INVALID_RECORD, "there is more than one batch for the partition");
             }
@@ -104,7 +109,7 @@ public final class BatchAdmission {
             return refuse(CORRUPT_MESSAGE, "the batch's CRC does not match its bytes");
         }
         if (Compression.forId(batch.compressionId()).isEmpty()) {
-            return refuse(UNKNOWN_SERVER_ERROR, "unknown compression id " + batch.compressionId());
+            return unknownCompression(batch);
         }
         if (batch.lastOffsetDelta() < 0
                 || batch.recordCount() <= 0
@@ -170,14 +175,15 @@ public final class BatchAdmission {
         if (packing.compression() != source) {
             return repack(batch, packing, rules, inspection);
         }
-        if (!inspection.offsetsInOrder()) {
+        if (!inspection.offsetsInOrder() && source != Compression.NONE) {
             // Kafka corrects the offsets of compressed records only if it changes their compression.
-            return source == Compression.NONE
-                    ? repack(batch, packing, rules, inspection)
-                    : refuse(UNKNOWN_SERVER_ERROR, "the offsets of the compressed records do not count up from 0");
+            return refuse(UNKNOWN_SERVER_ERROR, "the offsets of the compressed records do not count up from 0");
         }
         long statedTimestamp = batch.maxTimestamp();
         stampTimestamp(batch, rules, inspection.maxTimestamp());
+        if (!inspection.offsetsInOrder() || !inspection.isRegular()) {
+            return repack(batch, packing, rules, inspection);
+        }
         return new Admission.Admitted(
                 batch, false, batch.maxTimestamp() != statedTimestamp, inspection.unpackedBytes());
     }
@@ -233,7 +239,10 @@ public final class BatchAdmission {
         }
     }
 
-    /** Rebuilds the batch with consecutive offsets and the wanted compression. */
+    /**
+     * Rebuilds the batch with consecutive offsets, regular fields and the wanted compression. Kafka rebuilds a batch only
+     * for another compression, so only then do its stricter rules for producers and timestamps apply.
+     */
     private static Admission repack(
             RecordBatch batch, BatchRules.Packing packing, BatchRules rules, RecordInspection inspection) {
         int unpackedBytes = inspection.unpackedBytes();
@@ -243,19 +252,18 @@ public final class BatchAdmission {
                     "the batch must be recompressed, but unpacks to " + unpackedBytes + " bytes; the limit is "
                             + rules.unpacking().repackedBytesMax());
         }
-        if (!hasConsistentProducer(batch)) {
+        boolean isConverted = packing.compression().id() != batch.compressionId();
+        if (isConverted && !hasConsistentProducer(batch)) {
             return refuse(UNKNOWN_SERVER_ERROR, "the batch's producer lacks its id, its epoch or its sequence");
         }
-        BatchBuilder builder = new BatchBuilder(RecordBatch.HEADER_SIZE + unpackedBytes)
-                .compression(packing.compression(), packing.level())
-                .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
-        if (batch.isTransactional()) {
-            builder.transactional();
-        }
+        int sizeInBytes = RecordBatch.HEADER_SIZE + unpackedBytes;
+        BatchBuilder builder =
+                isConverted ? builderForProducerOf(batch, sizeInBytes) : BatchBuilder.inPlaceOf(batch, sizeInBytes);
+        builder.compression(packing.compression(), packing.level());
         try (RecordReader records = RecordReader.open(batch, rules.unpacking().bytesMax())) {
             while (records.hasNext()) {
                 BatchRecord record = records.next();
-                if (record.timestamp() < RecordBatch.NO_TIMESTAMP) {
+                if (isConverted && record.timestamp() < RecordBatch.NO_TIMESTAMP) {
                     return refuse(UNKNOWN_SERVER_ERROR, "a record has the timestamp " + record.timestamp());
                 }
                 builder.append(record.timestamp(), record.key(), record.value(), record.headers());
@@ -265,13 +273,26 @@ public final class BatchAdmission {
         if (repacked.sizeInBytes() > rules.batchBytesMax()) {
             return tooLarge(repacked, rules);
         }
-        return new Admission.Admitted(repacked, true, !inspection.offsetsInOrder(), unpackedBytes);
+        if (!isConverted) {
+            stampTimestamp(repacked, rules, inspection.maxTimestamp());
+        }
+        return new Admission.Admitted(repacked, true, !isConverted || !inspection.offsetsInOrder(), unpackedBytes);
+    }
+
+    private static BatchBuilder builderForProducerOf(RecordBatch batch, int sizeInBytes) {
+        BatchBuilder builder =
+                new BatchBuilder(sizeInBytes).producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        return batch.isTransactional() ? builder.transactional() : builder;
     }
 
     private static boolean hasConsistentProducer(RecordBatch batch) {
         return batch.producerId() == RecordBatch.NO_PRODUCER_ID
                 ? !batch.isTransactional()
                 : batch.producerEpoch() != RecordBatch.NO_PRODUCER_EPOCH && batch.baseSequence() >= 0;
+    }
+
+    private static Admission.Refused unknownCompression(RecordBatch batch) {
+        return refuse(UNKNOWN_SERVER_ERROR, "unknown compression id " + batch.compressionId());
     }
 
     private static Admission.Refused tooLarge(RecordBatch batch, BatchRules rules) {

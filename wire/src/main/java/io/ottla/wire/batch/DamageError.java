@@ -9,7 +9,8 @@ import io.ottla.wire.io.MalformedMessage;
  * <p>Kafka answers UNKNOWN_SERVER_ERROR if the codec fails, and INVALID_RECORD if a record is malformed. Damaged bytes
  * often cause both: they unpack to nonsense, and the codec notices it later. The first failure decides, so this class
  * reads the batch again in Kafka's order. Kafka reads whole records if it recompresses them. Otherwise it goes from
- * field to field, and ignores the size that a record states.
+ * field to field, and ignores the size that a record states. In uncompressed records, a size of more than five bytes
+ * counts as a failure of the server too.
  */
 final class DamageError {
     private DamageError() {}
@@ -21,6 +22,9 @@ final class DamageError {
             RecordFrame frame = new RecordFrame();
             boolean areOffsetsInOrder = true;
             for (int index = 0; index < batch.recordCount(); index++) {
+                if (!batch.isCompressed() && in.isAtEndlessSize()) {
+                    return ErrorCode.UNKNOWN_SERVER_ERROR;
+                }
                 if (isRepacked || !batch.isCompressed()) {
                     in.nextWithoutValue(frame, 0);
                 } else {
@@ -29,7 +33,10 @@ final class DamageError {
             }
             // A codec checks its checksum at the end. After that, Kafka fails at its attempt to correct offsets.
             return in.isAtEnd() && !areOffsetsInOrder ? ErrorCode.UNKNOWN_SERVER_ERROR : ErrorCode.INVALID_RECORD;
-        } catch (MalformedMessage | UnpackedSizeException e) {
+        } catch (UnpackedSizeException e) {
+            // The rest of the batch decides. A caller with a low limit tries again with the full one.
+            return ErrorCode.MESSAGE_TOO_LARGE;
+        } catch (MalformedMessage e) {
             return ErrorCode.INVALID_RECORD;
         } catch (UnpackException e) {
             return ErrorCode.UNKNOWN_SERVER_ERROR;

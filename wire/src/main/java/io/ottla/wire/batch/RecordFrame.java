@@ -32,10 +32,10 @@ final class RecordFrame {
     private int headerCount;
 
     /** Reads the record of {@code size} bytes at the buffer's position, and moves the position to its end. */
-    void read(ByteBuffer bytes, int size) {
+    void read(ByteBuffer bytes, int size, FieldReader fields) {
         int limit = bytes.limit();
         buffer = bytes.limit(bytes.position() + size);
-        readParts();
+        readParts(fields);
         if (bytes.hasRemaining()) {
             throw new MalformedMessage(
                     "the parts of a record end " + bytes.remaining() + " bytes before its stated end");
@@ -120,32 +120,32 @@ final class RecordFrame {
         return new PackedHeaders(buffer.duplicate().position(headersAt), headerCount);
     }
 
-    private void readParts() {
+    private void readParts(FieldReader fields) {
         if (!buffer.hasRemaining()) {
             throw new MalformedMessage("a record is empty");
         }
-        buffer.get();
+        fields.attributes(buffer);
         timestampDelta = Varint.readLong(buffer);
-        offsetDelta = Varint.read(buffer);
-        keySize = Varint.read(buffer);
+        offsetDelta = fields.varint(buffer);
+        keySize = fields.nullableSize(buffer);
         keyAt = buffer.position();
         skip(buffer, keySize);
-        valueSize = Varint.read(buffer);
+        valueSize = fields.nullableSize(buffer);
         valueAt = buffer.position();
         skip(buffer, valueSize);
-        headerCount = Varint.read(buffer);
+        headerCount = fields.varint(buffer);
         headersAt = buffer.position();
         if (headerCount < 0 || headerCount > buffer.remaining()) {
             throw new MalformedMessage(
                     "a record states " + headerCount + " headers in " + buffer.remaining() + " bytes");
         }
         for (int i = 0; i < headerCount; i++) {
-            int headerKeySize = Varint.read(buffer);
+            int headerKeySize = fields.varint(buffer);
             if (headerKeySize < 0) {
                 throw new MalformedMessage("a header's key states a size of " + headerKeySize + " bytes");
             }
             skip(buffer, headerKeySize);
-            skip(buffer, Varint.read(buffer));
+            skip(buffer, fields.nullableSize(buffer));
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Reads the records of a batch as bytes, one after the other. Uncompressed records are read in place. Compressed ones
@@ -26,6 +27,7 @@ final class RecordInput implements AutoCloseable {
     private final InputStream packed;
 
     private final boolean isCompressed;
+    private final FieldReader fields = new FieldReader();
 
     private final int unpackedBytesMax;
     private final int recordBytesMax;
@@ -141,7 +143,7 @@ final class RecordInput implements AutoCloseable {
             throw new MalformedMessage("a record of " + size + " bytes does not fit the " + window.remaining()
                     + " bytes that are left of its batch");
         }
-        frame.read(window, size);
+        frame.read(window, size, fields);
     }
 
     /**
@@ -170,7 +172,28 @@ final class RecordInput implements AutoCloseable {
 
     int readVarint() throws UnpackException {
         fillVarint(SIZE_FIELD_MAX);
-        return Varint.read(window);
+        return fields.varint(window);
+    }
+
+    /** Reads a size that is negative for null. */
+    int readNullableSize() throws UnpackException {
+        fillVarint(SIZE_FIELD_MAX);
+        return fields.nullableSize(window);
+    }
+
+    void skipAttributes() throws UnpackException {
+        fields.attributes(take(1));
+    }
+
+    /** Tells if all fields so far were {@linkplain FieldReader regular}. */
+    boolean hasRegularFields() {
+        return fields.areRegular();
+    }
+
+    /** Tells if five bytes follow in uncompressed records, and none of them ends a varint. */
+    boolean isAtEndlessSize() {
+        return window.remaining() >= SIZE_FIELD_MAX
+                && IntStream.range(0, SIZE_FIELD_MAX).allMatch(index -> window.get(window.position() + index) < 0);
     }
 
     long readVarlong() throws UnpackException {

@@ -23,6 +23,8 @@ final class RecordInspection {
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private boolean offsetsInOrder = true;
     private int unpackedBytes;
+    private boolean isUnpackedAtOnce;
+    private boolean hasRegularFields;
 
     RecordInspection(RecordBatch batch, BatchRules rules, long nowMs, RecordCheck content) {
         this.batch = batch;
@@ -51,6 +53,7 @@ final class RecordInspection {
     private RecordInput open(UnpackSpace space) throws UnpackException {
         BatchRules.Unpacking limits = rules.unpacking();
         ByteBuffer unpacked = space == null ? null : space.unpack(batch, limits.bytesMax());
+        isUnpackedAtOnce = unpacked != null;
         return unpacked == null
                 ? RecordInput.ofProduced(batch, limits)
                 : new RecordInput(unpacked, limits.recordBytesMax());
@@ -64,6 +67,11 @@ final class RecordInspection {
     /** Tells if the offsets are consecutive. */
     boolean offsetsInOrder() {
         return offsetsInOrder;
+    }
+
+    /** Tells if librdkafka gets the same records from the batch as Java's consumer. */
+    boolean isRegular() {
+        return hasRegularFields && (isUnpackedAtOnce || FrameForms.isRegular(batch, unpackedBytes));
     }
 
     /** The unpacked size of the records; 0 if they are not compressed. */
@@ -99,6 +107,7 @@ final class RecordInspection {
             throw new MalformedMessage("a batch holds more than the " + recordCount + " records it states");
         }
         unpackedBytes = bytes.unpackedBytes();
+        hasRegularFields = bytes.hasRegularFields();
     }
 
     private void inspectTimestamp(int index, long timestamp, boolean stampedByBroker) {

@@ -23,16 +23,16 @@ final class SkippedRecord {
      * @param keyBytesMax larger keys are skipped
      */
     void read(RecordFrame frame, int keyBytesMax) throws UnpackException {
-        in.skip(1);
+        in.skipAttributes();
         long timestampDelta = in.readVarlong();
         int offsetDelta = in.readVarint();
-        int keySize = in.readVarint();
+        int keySize = in.readNullableSize();
         boolean keepsKey = keySize >= 0 && keySize <= keyBytesMax;
         ByteBuffer key = keepsKey ? in.take(checked(keySize)) : null;
         if (!keepsKey) {
             skip(keySize);
         }
-        int valueSize = in.readVarint();
+        int valueSize = in.readNullableSize();
         skip(valueSize);
         skipHeaders();
         if (in.position() != end) {
@@ -54,7 +54,7 @@ final class SkippedRecord {
                 throw new MalformedMessage("a header's key states a size of " + headerKeySize + " bytes");
             }
             skip(headerKeySize);
-            skip(in.readVarint());
+            skip(in.readNullableSize());
         }
     }
 

@@ -36,6 +36,19 @@ public final class SnappyBlocks {
         return largest;
     }
 
+    /** Tells if the bytes are a single block, or one header and then only complete blocks. */
+    static boolean isOneStream(ByteBuffer packed) {
+        if (!isAtHeader(packed)) {
+            return true;
+        }
+        long at = HEADER_SIZE;
+        while (at + Integer.BYTES <= packed.limit()) {
+            // A further header begins with a size that leads beyond the end.
+            at += Integer.BYTES + Integer.toUnsignedLong(packed.getInt((int) at));
+        }
+        return at == packed.limit();
+    }
+
     private static boolean isAtHeader(ByteBuffer bytes) {
         return bytes.remaining() >= HEADER_SIZE && bytes.getLong(bytes.position()) == MAGIC;
     }

@@ -105,6 +105,30 @@ class CompressionFormsTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"GZIP", "SNAPPY"})
+    void twoFramesAreRebuiltAsOneForLibrdkafka(Compression compression) throws IOException {
+        byte[] first = packed(compression, Arrays.copyOf(RECORDS, 50));
+        byte[] second = packed(compression, Arrays.copyOfRange(RECORDS, 50, RECORDS.length));
+        assertThat(form("two frames", compression, first, second).decide(RULES))
+                .isInstanceOfSatisfying(
+                        Admission.Admitted.class,
+                        admitted -> assertThat(admitted.batch().records())
+                                .isEqualTo(RecordBatch.at(sound(compression), 0).records()));
+    }
+
+    /** A batch on the heap is read as a stream, like one that is too large for an {@link UnpackSpace}. */
+    @ParameterizedTest
+    @EnumSource
+    void aUsualBatchIsNotRebuilt(Compression compression) {
+        for (ByteBuffer batch : List.of(sound(compression), ReferenceBatches.direct(sound(compression)))) {
+            assertThat(new Form("usual", batch).decide(RULES))
+                    .isInstanceOfSatisfying(
+                            Admission.Admitted.class,
+                            admitted -> assertThat(admitted.repacked()).isFalse());
+        }
+    }
+
     @Test
     void theFormsOfLibrdkafkaAreUnpackedAtOnce() throws IOException {
         assertThat(isUnpackedAtOnce(form("no framing", Compression.SNAPPY, Snappy.compress(RECORDS))))

@@ -33,8 +33,8 @@ public interface Codec {
     Unpacker unpacker();
 
     /**
-     * Decompresses the forms that usual producers write, from direct memory into direct memory. It allocates nothing. For
-     * use by one thread at a time.
+     * Decompresses the forms that usual producers write and all consumers read, from direct memory into direct memory. It
+     * allocates nothing. For use by one thread at a time.
      */
     interface Unpacker {
         /**

@@ -35,8 +35,8 @@ public final class Lz4Frame {
     private Lz4Frame() {}
 
     /**
-     * Tells, without decompressing, if Java's consumer knows the frame's descriptor, and each block has content. A frame
-     * that fails this test needs a full check.
+     * Tells, without decompressing, if Java's consumer knows the frame's descriptor, each block has content, and no bytes
+     * follow the frame. A frame that fails this test needs a full check.
      */
     public static boolean isPlain(ByteBuffer frame) {
         if (!hasKnownDescriptor(frame)) {
@@ -46,9 +46,9 @@ public final class Lz4Frame {
         long at = headerChecksumAt(frame) + 1L;
         while (at + Integer.BYTES <= frame.limit()) {
             int head = Integer.reverseBytes(frame.getInt((int) at));
-            // A compressed block of one byte has no content, and neither has an uncompressed block of no bytes.
-            if (head == 0 || head == 1 || head == Integer.MIN_VALUE) {
-                return head == 0;
+            if (head == 0 || isEmptyBlock(head)) {
+                int endSize = Integer.BYTES + (has(frame, CONTENT_CHECKSUM) ? Integer.BYTES : 0);
+                return head == 0 && at + endSize == frame.limit();
             }
             at += (long) Integer.BYTES + (head & Integer.MAX_VALUE) + checksumSize;
         }
@@ -62,6 +62,11 @@ public final class Lz4Frame {
                 && (frame.get(FLAGS_AT) & ~(BLOCK_CHECKSUMS | CONTENT_SIZE | CONTENT_CHECKSUM)) == REQUIRED_FLAGS
                 && (frame.get(BLOCK_LIMIT_AT) & ~0x30) == 0x40
                 && frame.limit() > headerChecksumAt(frame);
+    }
+
+    /** A compressed block of one byte has no content, and neither has an uncompressed block of no bytes. */
+    static boolean isEmptyBlock(int head) {
+        return head == 1 || head == Integer.MIN_VALUE;
     }
 
     static boolean has(ByteBuffer frame, int flag) {

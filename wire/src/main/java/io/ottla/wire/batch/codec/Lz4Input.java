@@ -89,6 +89,8 @@ final class Lz4Input extends InputStream {
             // Kafka ignores the top bit of an end mark. To librdkafka, such a mark is an empty block.
             if (head == 0 || (head == Integer.MIN_VALUE && !frame.hasRemaining())) {
                 readEnd();
+            } else if (hasPassedEmptyBlock && origin == Origin.PRODUCER && !Lz4Frame.isEmptyBlock(head)) {
+                throw new Codec.EarlyEndException("content follows an empty block, at which Java's consumer stops");
             } else {
                 readBlock(head & Integer.MAX_VALUE, /* isCompressed= */ head > 0);
             }
@@ -124,11 +126,9 @@ final class Lz4Input extends InputStream {
         return block.clear().limit(size);
     }
 
-    private void countBlock() throws IOException {
+    private void countBlock() {
         if (!block.hasRemaining()) {
             hasPassedEmptyBlock = true;
-        } else if (hasPassedEmptyBlock && origin == Origin.PRODUCER) {
-            throw new Codec.EarlyEndException("content follows an empty block, at which Java's consumer stops");
         } else if (contentHash != null) {
             contentHash.update(block.array(), 0, block.limit());
         }

@@ -8,7 +8,7 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
-/** Unpacks one {@link Lz4Frame} whose blocks all have content. */
+/** Unpacks one {@link Lz4Frame} whose blocks all have content, and that no bytes follow. */
 final class Lz4Unpacker implements Codec.Unpacker {
     private final LZ4SafeDecompressor blocks = LZ4Factory.fastestInstance().safeDecompressor();
     private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
@@ -42,7 +42,7 @@ final class Lz4Unpacker implements Codec.Unpacker {
                 && !Lz4Frame.statesOtherSize(packed, size)
                 && (!Lz4Frame.has(packed, Lz4Frame.CONTENT_CHECKSUM)
                         || nextInt(packed) == hash.hash(target, 0, size, 0));
-        return isSound ? size : DECLINED;
+        return isSound && !packed.hasRemaining() ? size : DECLINED;
     }
 
     private int unpackBlocks(ByteBuffer packed, ByteBuffer target) {
