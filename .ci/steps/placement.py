@@ -25,7 +25,7 @@ JUNIT_TESTS = "ottla.junit.*"
 SMOKE_TESTS = """
     differential.SameAnswers generated.* compat.acl.* compat.clients.Admin* clients.AutoCreation clients.ConsumerPosition clients.FetchLimits
     clients.OlderVersions clients.ProducedRecords clients.RefusedRecords clients.SaslClients
-    badinput.Bad* badinput.IsolationLevel badinput.NoTimeLeft
+    badinput.Bad* badinput.IsolationLevel badinput.NoTimeLeft batches.GeneratedBatches
     crash.Kill cluster.KilledBrokers formats.Handover formats.FirstRelease formats.StoredSchemas tools.ReleaseUpgrade
     groups.*Requests groups.Commit groups.Fencing groups.Migration groups.AdminGroupOffsets groups.HistoryCheck
     compat.share.* streams.StreamsRequests streams.StreamsTopicRights
@@ -46,7 +46,7 @@ MOVED_TO_LONG = """
 """
 
 # Classes that do more in .ci/long, by their tier or by a fresh seed. So they run there even if .ci/run has them.
-LARGER_IN_LONG = ["AccidentsTest", "GeneratedRequestsTest", "KilledBrokersTest", "KillTest", "MixedTest", "ReleaseUpgradeTest"]
+LARGER_IN_LONG = ["AccidentsTest", "GeneratedBatchesTest", "GeneratedRequestsTest", "KilledBrokersTest", "KillTest", "MixedTest", "ReleaseUpgradeTest"]
 
 # Long tests that only .ci/deep runs, each with the test that it comes closest to.
 DEEP_ONLY = {

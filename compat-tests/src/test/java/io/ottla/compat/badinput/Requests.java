@@ -71,7 +71,7 @@ public final class Requests {
         return frame(ApiKeys.PRODUCE, PRODUCE_VERSION, produceBody(topic, acks, records));
     }
 
-    static ProduceRequestData produceBody(String topic, int acks, ByteBuffer records) {
+    public static ProduceRequestData produceBody(String topic, int acks, ByteBuffer records) {
         PartitionProduceData partition = new PartitionProduceData().setIndex(0);
         if (records != null) {
             partition.setRecords(MemoryRecords.readableRecords(records));
@@ -88,7 +88,7 @@ public final class Requests {
         return produced(response, PRODUCE_VERSION);
     }
 
-    static PartitionProduceResponse produced(ByteBuffer response, int version) {
+    public static PartitionProduceResponse produced(ByteBuffer response, int version) {
         ProduceResponseData data = new ProduceResponseData(body(response, ApiKeys.PRODUCE, version), (short) version);
         return data.responses().iterator().next().partitionResponses().getFirst();
     }
