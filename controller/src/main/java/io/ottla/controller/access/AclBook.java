@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
@@ -13,7 +14,7 @@ import org.pcollections.TreePMap;
  * All ACLs of a cluster. Checks and changes are fast, even with many ACLs. Immutable.
  *
  * <p>A check looks up the ACLs whose principal is the client or {@code User:*}, and whose host is {@code *}, the
- * client's address, or a range that contains this address.
+ * client's address with or without its zone, or a range that contains this address.
  */
 public final class AclBook {
     public static final AclBook EMPTY =
@@ -120,16 +121,21 @@ public final class AclBook {
     }
 
     private Subject[] subjects(Asker asker, ResourceKind kind) {
-        Subject[] withoutRanges = {
+        Subject[] usual = {
             new Subject(kind.code(), asker.principal(), asker.address()),
             new Subject(kind.code(), asker.principal(), Acl.WILDCARD),
             new Subject(kind.code(), EVERYBODY, asker.address()),
             new Subject(kind.code(), EVERYBODY, Acl.WILDCARD)
         };
-        if (ranges.isEmpty()) {
-            return withoutRanges;
+        Optional<String> withoutZone = asker.addressWithoutZone();
+        if (ranges.isEmpty() && withoutZone.isEmpty()) {
+            return usual;
         }
-        List<Subject> subjects = new ArrayList<>(Arrays.asList(withoutRanges));
+        List<Subject> subjects = new ArrayList<>(Arrays.asList(usual));
+        withoutZone.ifPresent(address -> {
+            subjects.add(new Subject(kind.code(), asker.principal(), address));
+            subjects.add(new Subject(kind.code(), EVERYBODY, address));
+        });
         asker.addresses().ifPresent(addresses -> {
             for (String principal : List.of(asker.principal(), EVERYBODY)) {
                 for (String host : ranges.hostsContaining(principal, addresses)) {

@@ -6,7 +6,8 @@ import java.util.Optional;
  * The client whose rights are in question.
  *
  * @param principal its identity, such as {@code User:alice}
- * @param address its IP address as Java writes it, without the zone of an IPv6 address
+ * @param address its IP address as Java writes it. A link-local address ends with its zone, as in {@code
+ *     fe80:0:0:0:0:0:0:1%2}
  */
 public record Asker(String principal, String address) {
     /**
@@ -15,6 +16,12 @@ public record Asker(String principal, String address) {
      */
     public static Asker at(String principal, String host) {
         return new Asker(principal, Hosts.canonical(host));
+    }
+
+    /** Empty if the address has no zone. */
+    Optional<String> addressWithoutZone() {
+        int zone = address.indexOf('%');
+        return zone < 0 ? Optional.empty() : Optional.of(address.substring(0, zone));
     }
 
     /** Empty if the client's address is {@code *}. */

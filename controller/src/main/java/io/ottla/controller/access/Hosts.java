@@ -26,6 +26,9 @@ public final class Hosts {
     private static final Pattern CLIENT_ADDRESS =
             Pattern.compile("((0|[1-9]\\d*)\\.){3}(0|[1-9]\\d*)|(\\p{XDigit}{1,4}:){7}\\p{XDigit}{1,4}");
 
+    /** The form in which Java writes a client's link-local address. */
+    private static final Pattern WITH_ZONE = Pattern.compile("(\\p{XDigit}{1,4}:){7}\\p{XDigit}{1,4}%[^/]+");
+
     private Hosts() {}
 
     /** Tells if a host is a valid range of addresses. */
@@ -39,7 +42,9 @@ public final class Hosts {
     }
 
     public static boolean matchesAnyClient(String host) {
-        return host.equals(Acl.WILDCARD) || addressesOf(host).isPresent();
+        return host.equals(Acl.WILDCARD)
+                || addressesOf(host).isPresent()
+                || WITH_ZONE.matcher(host).matches();
     }
 
     /**

@@ -51,11 +51,21 @@ class StandardAuthorizerTest {
             "10.0.0.0/33",
             "",
             "::/0",
+            "fe80:0:0:0:0:0:0:1%2",
+            "fe80::/10",
             "2001:db8::/32",
             "2001:db8::2/127",
             "::ffff:10.0.0.0/104");
-    private static final List<String> CLIENTS =
-            List.of("10.0.0.1", "10.0.0.2", "10.0.0.3", "192.0.2.1", "2001:db8::1", "2001:db8::3", "::1");
+    private static final List<String> CLIENTS = List.of(
+            "10.0.0.1",
+            "10.0.0.2",
+            "10.0.0.3",
+            "192.0.2.1",
+            "2001:db8::1",
+            "2001:db8::3",
+            "::1",
+            "fe80:0:0:0:0:0:0:1%2",
+            "fe80:0:0:0:0:0:0:1%3");
     private static final List<Operation> OPERATIONS = List.of(Operation.values());
     private static final ResourceKind[] KINDS = {ResourceKind.TOPIC, ResourceKind.GROUP};
 

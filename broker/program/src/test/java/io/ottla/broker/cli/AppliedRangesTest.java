@@ -112,7 +112,7 @@ class AppliedRangesTest {
 
         assertThat(CommandRun.of(MoveCheckProgram::new, "move-check", admin.address())
                         .out())
-                .contains("takes effect in Ottla", "10.0.0.0/8", "without the zone", "1%2")
-                .doesNotContain("10.0.0.0/33");
+                .contains("takes effect in Ottla", "10.0.0.0/8")
+                .doesNotContain("10.0.0.0/33", "1%2");
     }
 }

@@ -56,10 +56,7 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     private static Asker askerOf(Principal principal, InetAddress address) {
-        String text = address.getHostAddress();
-        // A link-local address ends with an interface, as in fe80::1%eth0. ACLs name no interfaces.
-        int zone = text.indexOf('%');
-        return new Asker(principal.toString(), zone < 0 ? text : text.substring(0, zone));
+        return new Asker(principal.toString(), address.getHostAddress());
     }
 
     private AclBook acls() {

@@ -20,6 +20,8 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests access before the ACLs are loaded, and an ACL for a link-local address. */
 class AclAuthorizerTest {
@@ -70,19 +72,13 @@ class AclAuthorizerTest {
         assertThat(alice.mayWithAny(Operation.WRITE, ResourceKind.TOPIC)).isTrue();
     }
 
-    @Test
-    void aRuleForALinkLocalAddressHoldsOnEachInterface() throws UnknownHostException {
+    @ParameterizedTest
+    @ValueSource(strings = {"fe80::7", "fe80:0:0:0:0:0:0:7%3", "fe80::/10"})
+    void aLinkLocalClientIsDeniedWithOrWithoutItsZone(String host) throws UnknownHostException {
         authorizer.aclsAreLoaded();
         acls = acls.plus(
                 new Uuid(1, 1),
-                new Acl(
-                        ResourceKind.TOPIC.code(),
-                        "t",
-                        Acl.LITERAL,
-                        "User:*",
-                        "fe80::7",
-                        Operation.READ.code(),
-                        Acl.DENY));
+                new Acl(ResourceKind.TOPIC.code(), "t", Acl.LITERAL, "User:*", host, Operation.READ.code(), Acl.DENY));
 
         assertThat(accessOf(ALICE, Inet6Address.getByAddress(null, LINK_LOCAL, 3))
                         .may(Operation.READ, ResourceKind.TOPIC, "t"))
