@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** A cluster of Kafka and a cluster of Ottla, which get the same steps. */
 final class Comparison implements AutoCloseable {
@@ -170,7 +171,10 @@ final class Comparison implements AutoCloseable {
         if (exchanges.stream().allMatch(Exchange::isPending)) {
             return false;
         }
-        exchanges.forEach(exchange -> exchange.await(pace.responseWithin));
+        // Kafka never responds to a waiting request that its member has repeated.
+        boolean isRepeated =
+                sent.toOttla().response().path("error_code").asInt() == Errors.COORDINATOR_NOT_AVAILABLE.code();
+        exchanges.forEach(exchange -> exchange.await(isRepeated ? pace.waitingAfter : pace.responseWithin));
         return true;
     }
 

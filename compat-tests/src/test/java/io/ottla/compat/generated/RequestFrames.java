@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.compat.badinput.Requests;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.TimestampType;
@@ -20,7 +22,8 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * Encodes steps with Kafka's own classes. In a step, a field of bytes has a text, or {@code {subscribes: '$topic'}} for the
- * subscription of a consumer. A field of records describes one batch, whose defaults are:
+ * subscription of a consumer, or {@code {assigns: '$topic'}} for an assignment of the partitions 0 and 1. A field of records
+ * describes one batch, whose defaults are:
  *
  * <pre>
  * {count: 1, key: 'k', size: 1, timestamp: 1000, codec: 'none', producer: -1, epoch: -1, sequence: -1, transactional: false}
@@ -91,6 +94,11 @@ final class RequestFrames {
             Subscription subscription = new Subscription(
                     List.of(symbols.text(written.get("subscribes").asText())));
             return Json.of(Utils.toArray(ConsumerProtocol.serializeSubscription(subscription)));
+        }
+        if (written.has("assigns")) {
+            String topic = symbols.text(written.get("assigns").asText());
+            Assignment assignment = new Assignment(List.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)));
+            return Json.of(Utils.toArray(ConsumerProtocol.serializeAssignment(assignment)));
         }
         return symbols.kept(written.asText())
                 .filter(JsonNode::isBinary)

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns a response into lines that must be equal for both clusters, such as {@code
@@ -95,7 +96,9 @@ final class ResponseLines {
                 distinct.add(ofEntry);
             }
         }
-        distinct.forEach(lines::addAll);
+        // If a request repeats a topic, the response may have its partitions in one entry or in several.
+        Stream<String> ofEntries = distinct.stream().flatMap(List::stream);
+        (path.equals(".topics") ? ofEntries.distinct() : ofEntries).forEach(lines::add);
         if (distinct.isEmpty()) {
             lines.add(path + " = []");
         }

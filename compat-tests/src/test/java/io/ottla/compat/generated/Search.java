@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Runs sequences, and prints the shortest example of each kind of difference.
@@ -17,6 +19,7 @@ import java.util.TreeMap;
  */
 final class Search {
     private static final int CONFIRMATIONS = 2;
+    private static final int DRAWS_OF_IDS = 24;
 
     private final Set<String> kinds = new LinkedHashSet<>();
     private final Map<String, Integer> races = new TreeMap<>();
@@ -42,6 +45,10 @@ final class Search {
         if (found == null || kinds.contains(found.kind())) {
             return;
         }
+        if (mayBeChance(comparison, sequence.with(found.steps()))) {
+            races.merge(found.kind(), 1, Integer::sum);
+            return;
+        }
         Optional<Difference> again =
                 comparison.run(sequence.with(found.steps()), Pace.QUICK).difference();
         Optional<Difference> confirmed = again.map(first -> Reduction.of(
@@ -55,6 +62,19 @@ final class Search {
         } else if (kinds.add(confirmed.get().kind())) {
             System.out.println(origin + ": " + confirmed.get());
         }
+    }
+
+    /**
+     * A classic group gives its members random ids, and chooses its next leader by these ids. So the difference of a
+     * sequence with JoinGroup counts only if the clusters never agree.
+     */
+    private static boolean mayBeChance(Comparison comparison, Sequence sequence) {
+        return sequence.steps().stream().anyMatch(step -> step.api() == ApiKeys.JOIN_GROUP)
+                && IntStream.range(0, DRAWS_OF_IDS)
+                        .anyMatch(draw -> comparison
+                                .run(sequence, Pace.QUICK)
+                                .difference()
+                                .isEmpty());
     }
 
     private static Optional<Difference> confirm(Comparison comparison, Sequence sequence) {
