@@ -73,15 +73,12 @@ final class ClassicJoins {
         if (isUnknown && request.groupInstanceId() == null && version >= NEEDS_MEMBER_ID_VERSION) {
             return refuse(ErrorCode.MEMBER_ID_REQUIRED, memberId, version);
         }
-        Optional<ConsumerProtocolSubscription> subscription =
-                ConsumerMetadata.subscription(request.protocols().getFirst().metadata());
-        if (subscription.isEmpty()) {
-            return refuse(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, NO_MEMBER_ID, version);
-        }
         return switch (admit(group, memberId, request.groupInstanceId(), isUnknown)) {
             case MemberAdmission.Refused refused -> refuse(refused.refusal().error(), NO_MEMBER_ID, version);
             case MemberAdmission.Admitted admitted ->
-                join(group, admitted, request, subscription.get(), caller, new Draft(nowMs));
+                ConsumerMetadata.subscription(request.protocols().getFirst().metadata())
+                        .map(subscription -> join(group, admitted, request, subscription, caller, new Draft(nowMs)))
+                        .orElseGet(() -> refuse(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, NO_MEMBER_ID, version));
         };
     }
 
@@ -89,8 +86,8 @@ final class ClassicJoins {
         if (groups.settings().migration() == MigrationPolicy.DISABLED) {
             return Optional.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         }
-        boolean isNew = group.member(request.memberId()).isEmpty();
-        if (isNew && group.size() >= groups.settings().maxSize()) {
+        if (!group.hasRoomFor(
+                request.memberId(), request.groupInstanceId(), groups.settings().maxSize())) {
             return Optional.of(ErrorCode.GROUP_MAX_SIZE_REACHED);
         }
         List<String> names =

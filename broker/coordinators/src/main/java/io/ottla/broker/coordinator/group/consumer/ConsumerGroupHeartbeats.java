@@ -89,7 +89,8 @@ final class ConsumerGroupHeartbeats {
             Caller caller,
             Optional<Refusal> ofRegex,
             Draft draft) {
-        if (isFull(group, message.memberId())) {
+        if (!group.hasRoomFor(
+                message.memberId(), message.instanceId(), groups.settings().maxSize())) {
             return refuse(new Refusal(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "The group has reached its maximum of " + groups.settings().maxSize() + " members."));
@@ -102,11 +103,6 @@ final class ConsumerGroupHeartbeats {
                         ? refuse(ofRegex.get())
                         : update(group, admitted, message, caller, draft);
         };
-    }
-
-    private boolean isFull(ConsumerGroup group, String memberId) {
-        return group.size() >= groups.settings().maxSize()
-                && group.member(memberId).isEmpty();
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> update(

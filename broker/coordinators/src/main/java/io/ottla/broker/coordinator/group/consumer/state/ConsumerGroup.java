@@ -79,6 +79,17 @@ public final class ConsumerGroup {
         return hasLegacyTopics;
     }
 
+    /**
+     * Tells if the member belongs to the group or may be added. A static member that restarts takes its own place.
+     *
+     * @param instanceId null for a dynamic member
+     */
+    public boolean hasRoomFor(String memberId, String instanceId, int maxSize) {
+        return size() < maxSize
+                || member(memberId).isPresent()
+                || (instanceId != null && staticMember(instanceId).isPresent());
+    }
+
     public boolean isEmpty() {
         return members.isEmpty();
     }
