@@ -19,8 +19,9 @@ import java.util.Optional;
 
 /**
  * Decides on Heartbeat requests. In a consumer group, only members that still use the classic protocol send them. Such
- * a member must join again to take the next step towards its target assignment. It must also join again when the group
- * needs a new target, since the join computes the target. Used by {@link ConsumerGroupPart}; changes no state itself.
+ * a member must join again to take the next step towards its target assignment. A heartbeat of the consumer protocol
+ * computes the next target. In a group without such heartbeats, a classic member joins again for that purpose. Used by
+ * {@link ConsumerGroupPart}; changes no state itself.
  */
 final class ClassicHeartbeats {
     private final ConsumerGroups groups;
@@ -39,7 +40,8 @@ final class ClassicHeartbeats {
                 draft.set(
                         new ConsumerGroupTimer.Session(group.groupId(), member.memberId()),
                         nowMs + groups.sessionTimeoutMs(group, member));
-                boolean mustJoin = mustJoin(group, member) || isTargetDue(group, draft);
+                boolean mustJoin =
+                        mustJoin(group, member) || (hasOnlyClassicMembers(group) && isTargetDue(group, draft));
                 if (mustJoin) {
                     ClassicMembership.tellToJoin(group, member, draft);
                 }
@@ -53,6 +55,10 @@ final class ClassicHeartbeats {
         return member.epoch() < group.targetEpoch()
                 || state == MemberState.UNREVOKED_PARTITIONS
                 || (state == MemberState.UNRELEASED_PARTITIONS && !waitsForOthers(group, member));
+    }
+
+    private static boolean hasOnlyClassicMembers(ConsumerGroup group) {
+        return group.classicMembers().size() == group.size();
     }
 
     /**

@@ -14,7 +14,6 @@ import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
 
@@ -122,14 +121,24 @@ public final class RegexLookups {
                 .toList();
     }
 
+    /** Tells if a member has left topics for this expression, and still has their partitions in its target. */
+    private boolean hasOutdatedTarget(ConsumerGroup group, String regex) {
+        return group.members().stream()
+                .filter(member -> member.metadata().topicRegex().equals(regex))
+                .anyMatch(member -> group.target(member.memberId()).topics().stream()
+                        .flatMap(id -> groups.topics().byId(id).stream())
+                        .anyMatch(topic -> !member.metadata().topicNames().contains(topic.name())));
+    }
+
     private CoordinatorDecision<GroupEvent, ApiMessage> resolve(ConsumerGroup group, Matches matches, long nowMs) {
         List<GroupEvent> events = new ArrayList<>();
         Subscriptions.Copy wanted = group.subscriptions().copy();
         boolean hasChanged = false;
         for (String regex : stillWanted(group, matches)) {
             ResolvedRegex resolved = new ResolvedRegex(matches.topics().get(regex), matches.topicsVersion(), nowMs);
-            // A first lookup counts even without matches: the member may have left other topics for this expression.
-            hasChanged |= !wanted.resolved(regex).map(ResolvedRegex::topics).equals(Optional.of(resolved.topics()));
+            hasChanged |= wanted.resolved(regex)
+                    .map(former -> !former.topics().equals(resolved.topics()))
+                    .orElseGet(() -> !resolved.topics().isEmpty() || hasOutdatedTarget(group, regex));
             wanted.resolve(regex, resolved);
             events.add(ConsumerRecords.regex(group.groupId(), regex, resolved));
         }

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.consumer.change;
 
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroup;
 import io.ottla.broker.coordinator.group.classic.state.ClassicMember;
+import io.ottla.broker.coordinator.group.classic.state.ClassicState;
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.ClassicProtocols;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
@@ -60,7 +61,7 @@ final class Upgrade {
             }
             members.add(converted.get());
         }
-        return upgraded(classic.groupId(), classic.generation().id(), members);
+        return upgraded(classic, members);
     }
 
     private static Refused refused(ClassicGroup classic, String reason) {
@@ -122,8 +123,10 @@ final class Upgrade {
                 Optional.of(new ClassicProtocols(member.timeouts().sessionMs(), supported)));
     }
 
-    private Upgraded upgraded(String groupId, int epoch, List<ConsumerMember> members) {
-        ConsumerGroup group = groups.converted(groupId, epoch, members);
+    private Upgraded upgraded(ClassicGroup classic, List<ConsumerMember> members) {
+        String groupId = classic.groupId();
+        int epoch = classic.generation().id();
+        ConsumerGroup group = groups.converted(groupId, epoch, members, classic.is(ClassicState.STABLE));
         List<GroupEvent> events = new ArrayList<>();
         members.forEach(member -> events.add(ConsumerRecords.metadata(groupId, member)));
         events.add(ConsumerRecords.epoch(groupId, epoch, group.topicsHash()));

@@ -110,21 +110,41 @@ public final class ConsumerGroups {
      * Converts a classic group with these members to a consumer group. Each member's target is its current partitions.
      * Does not add the group to this coordinator.
      *
-     * <p>These targets lack partitions that no member has, such as new ones. The consumer group has no hash of its
-     * topics, so the topics count as changed. The heartbeat that converts the group therefore raises the epoch, and
-     * computes a target with all partitions.
+     * <p>These targets may be outdated. For example, they lack partitions that the leader has not noticed yet. Then the
+     * consumer group gets no hash of its topics, so the topics count as changed. The heartbeat that converts the group
+     * therefore raises the epoch, and computes a target with all partitions.
      *
      * @param epoch the epoch of the group and of its target
+     * @param wasStable false if the classic group was in a rebalance
      */
-    public ConsumerGroup converted(String groupId, int epoch, List<ConsumerMember> members) {
+    public ConsumerGroup converted(String groupId, int epoch, List<ConsumerMember> members, boolean wasStable) {
         ConsumerGroup group = new ConsumerGroup(groupId);
         for (ConsumerMember member : members) {
             group.put(member);
             group.setTarget(member.memberId(), member.current().assigned().partitions());
         }
-        group.setEpoch(epoch, 0);
+        group.setEpoch(epoch, wasStable && holdsExactlyItsTopics(group) ? hashOf(group.subscriptions()) : 0);
         group.setTargetEpoch(epoch, 0);
         return group;
+    }
+
+    /** Tells if each subscribed partition is with exactly one of its subscribers, and the members hold nothing else. */
+    private boolean holdsExactlyItsTopics(ConsumerGroup group) {
+        long held =
+                group.targets().values().stream().mapToLong(PartitionSet::size).sum();
+        long wanted = 0;
+        for (String name : group.subscriptions().topics()) {
+            TopicsView.Topic topic = topics.byName(name).orElse(null);
+            for (int partition = 0; topic != null && partition < topic.partitionCount(); partition++) {
+                Optional<ConsumerMember> owner =
+                        group.owner(topic.id(), partition).flatMap(group::member);
+                if (owner.isEmpty() || !owner.get().metadata().topicNames().contains(name)) {
+                    return false;
+                }
+                wanted++;
+            }
+        }
+        return held == wanted;
     }
 
     /** Applies an event if it concerns consumer groups, and ignores it otherwise. */
