@@ -23,8 +23,10 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
 
     /** @param isVisible true for the id of a group that the client may see */
     public GroupListing(ListGroupsRequest request, Predicate<String> isVisible) {
-        this.states = lowerCase(request.statesFilter());
-        this.types = lowerCase(request.typesFilter());
+        this.states = states(request.statesFilter());
+        this.types = request.typesFilter().stream()
+                .map(type -> type.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet());
         this.isVisible = isVisible;
     }
 
@@ -67,7 +69,7 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
         return filter.isEmpty() || filter.contains(value.toLowerCase(Locale.ROOT));
     }
 
-    private static Set<String> lowerCase(List<String> filter) {
+    private static Set<String> states(List<String> filter) {
         return filter.stream()
                 .map(entry -> entry.toLowerCase(Locale.ROOT).trim())
                 // Kafka knows the state NotReady of streams groups under this name in filters.

@@ -53,10 +53,10 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupRe
         return Optional.of(failed(context, request, error));
     }
 
-    /** Sets the protocol name of a refusal to null. Versions that do not allow null keep the empty name. */
+    /** Replaces an empty protocol name, such as that of a refusal, with null. Versions that do not allow null keep the empty name. */
     private static JoinGroupResponse forVersion(RequestContext context, JoinGroupResponse answer) {
-        boolean isRefusal = answer.errorCode() != ErrorCode.NONE.code();
-        return isRefusal && context.apiVersion() >= FIRST_VERSION_WITHOUT_PROTOCOL ? answer.protocolName(null) : answer;
+        boolean isEmpty = "".equals(answer.protocolName());
+        return isEmpty && context.apiVersion() >= FIRST_VERSION_WITHOUT_PROTOCOL ? answer.protocolName(null) : answer;
     }
 
     private static JoinGroupResponse failed(RequestContext context, JoinGroupRequest request, ErrorCode error) {

@@ -60,6 +60,10 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, Offse
             List<OffsetDeleteRequestPartition> there = new ArrayList<>();
             boolean isRefused = !context.access().may(Operation.READ, ResourceKind.TOPIC, topic.name());
             ErrorCode error = isRefused ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+            if (isRefused || image.topics().topic(topic.name()) == null) {
+                // The response names such a topic even if the request lists none of its partitions.
+                missing.putIfAbsent(topic.name(), new ArrayList<>());
+            }
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
                 if (!isRefused && image.topics().partition(topic.name(), partition.partitionIndex()) != null) {
                     there.add(partition);
@@ -91,18 +95,15 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, Offse
      */
     private static OffsetDeleteResponse complete(
             OffsetDeleteResponse response, Map<String, List<OffsetDeleteResponsePartition>> missing) {
-        if (response.errorCode() != ErrorCode.NONE.code()) {
+        if (response.errorCode() != ErrorCode.NONE.code() || missing.isEmpty()) {
             return response;
         }
-        Map<String, List<OffsetDeleteResponsePartition>> left = new TreeMap<>(missing);
-        List<OffsetDeleteResponseTopic> topics = new ArrayList<>();
+        Map<String, List<OffsetDeleteResponsePartition>> all = new TreeMap<>(missing);
         for (OffsetDeleteResponseTopic topic : response.topics()) {
-            List<OffsetDeleteResponsePartition> partitions = new ArrayList<>(topic.partitions());
-            partitions.addAll(left.getOrDefault(topic.name(), List.of()));
-            left.remove(topic.name());
-            topics.add(new OffsetDeleteResponseTopic().name(topic.name()).partitions(partitions));
+            all.computeIfAbsent(topic.name(), any -> new ArrayList<>()).addAll(topic.partitions());
         }
-        left.forEach((name, partitions) ->
+        List<OffsetDeleteResponseTopic> topics = new ArrayList<>();
+        all.forEach((name, partitions) ->
                 topics.add(new OffsetDeleteResponseTopic().name(name).partitions(partitions)));
         return response.topics(topics);
     }

@@ -30,15 +30,22 @@ final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupRe
         return ApiKey.SYNC_GROUP;
     }
 
+    /** A request that lacks its protocol needs no right, since {@link #handle} refuses it for any client. */
     @Override
     public Permit<SyncGroupRequest, SyncGroupResponse> permit(RequestContext context, SyncGroupRequest request) {
-        return Permit.group(context, Operation.READ, request.groupId());
+        return lacksProtocol(context, request)
+                ? Permit.whole()
+                : Permit.group(context, Operation.READ, request.groupId());
+    }
+
+    private static boolean lacksProtocol(RequestContext context, SyncGroupRequest request) {
+        return context.apiVersion() >= FIRST_VERSION_WITH_PROTOCOL
+                && (request.protocolType() == null || request.protocolName() == null);
     }
 
     @Override
     public void handle(RequestContext context, SyncGroupRequest request, Responder<SyncGroupResponse> responder) {
-        boolean named = request.protocolType() != null && request.protocolName() != null;
-        if (context.apiVersion() >= FIRST_VERSION_WITH_PROTOCOL && !named) {
+        if (lacksProtocol(context, request)) {
             responder.send(failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }

@@ -77,11 +77,12 @@ final class SyncGroup {
         if (request.generationId() != group.generation().id()) {
             return Optional.of(ErrorCode.ILLEGAL_GENERATION);
         }
-        boolean differs = differs(request.protocolType(), group.generation().protocolType())
-                || differs(request.protocolName(), group.generation().protocolName());
-        // During a rebalance, the member is told to join again, whatever protocol it names. Members of a former
-        // consumer group may name different protocols.
-        return differs && !group.is(ClassicState.PREPARING_REBALANCE)
+        // The members of a former consumer group name their own protocols, until the first rebalance has chosen one.
+        boolean namesOwnProtocol = group.is(ClassicState.PREPARING_REBALANCE)
+                && group.member(request.memberId()).protocols().stream()
+                        .anyMatch(protocol -> protocol.name().equals(request.protocolName()));
+        return differs(request.protocolType(), group.generation().protocolType())
+                        || (differs(request.protocolName(), group.generation().protocolName()) && !namesOwnProtocol)
                 ? Optional.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL)
                 : Optional.empty();
     }

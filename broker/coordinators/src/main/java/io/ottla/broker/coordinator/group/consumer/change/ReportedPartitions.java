@@ -39,6 +39,9 @@ public record ReportedPartitions(List<OfTopic> topics) {
 
     boolean areAllIn(HeldPartitions held) {
         for (OfTopic topic : topics) {
+            if (!held.epochs().containsKey(topic.topic())) {
+                return false;
+            }
             for (int partition : topic.partitions()) {
                 if (!held.contains(topic.topic(), partition)) {
                     return false;
