@@ -71,13 +71,27 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
         }
         AtomicInteger left = new AtomicInteger(writes);
         for (RequestedMarker one : asked) {
-            markers.write(one.marker(), one.partitions(), (partition, error) -> {
+            MarkerWriter.Answer answer = (partition, error) -> {
                 one.errors().put(partition, error);
                 if (left.decrementAndGet() == 0) {
                     responder.send(response(asked));
                 }
-            });
+            };
+            ErrorCode refusal = check(one.marker());
+            if (refusal == ErrorCode.NONE) {
+                markers.write(one.marker(), one.partitions(), answer);
+            } else {
+                one.partitions().forEach(partition -> answer.written(partition, refusal));
+            }
         }
+    }
+
+    /** A log cannot store a marker that belongs to no producer. */
+    private static ErrorCode check(Marker marker) {
+        if (marker.producerId() < 0) {
+            return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
+        }
+        return marker.producerEpoch() < 0 ? ErrorCode.INVALID_PRODUCER_EPOCH : ErrorCode.NONE;
     }
 
     /**

@@ -9,11 +9,13 @@ import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.Transactions;
 import io.ottla.broker.coordinator.guard.Transactions.Producer;
 import io.ottla.broker.coordinator.runtime.DiaryTopic;
+import io.ottla.broker.coordinator.transaction.MarkerWriter.Marker;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersRequest.TopicRequest;
@@ -22,6 +24,7 @@ import io.ottla.wire.message.WriteTxnMarkersRequest;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.ottla.wire.message.WriteTxnMarkersResponse;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,16 +80,31 @@ class WriteTxnMarkersTest {
                 .isEqualTo(ErrorCode.NONE);
     }
 
-    /** No marker can be built without a producer id, so each request fails on the partition's shard. */
     @Test
-    void requestsThatKeepFailingLogFewStackTraces() {
-        WriteTxnMarkersRequest withoutProducer = request(marker(new Producer(-1, 0), 0, 0));
+    void aMarkerOfNoProducerIsRefused() {
+        assertThat(only(broker.call(handler, LAST, request(marker(new Producer(-1, 0), 0, 0)))))
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+        assertThat(only(broker.call(handler, LAST, request(marker(new Producer(9, -1), 0, 0)))))
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertThat(broker.partition("topic", 0).log().logEndOffset()).isZero();
+    }
+
+    /** No marker can be built without a producer id, so each write fails on the partition's shard. */
+    @Test
+    void writesThatKeepFailingLogFewStackTraces() {
+        Marker withoutProducer = new Marker(-1, (short) 0, true, 5, (short) 0);
+        List<ErrorCode> errors = new ArrayList<>();
         try (LogLines log = new LogLines("io.ottla")) {
             for (int i = 0; i < 100; i++) {
-                assertThat(only(broker.call(handler, LAST, withoutProducer))).isNotEqualTo(ErrorCode.NONE);
+                markers.write(
+                        withoutProducer,
+                        List.of(new TopicPartition("topic", 0)),
+                        (partition, error) -> errors.add(error));
+                broker.settle();
             }
             broker.advance(60_000);
 
+            assertThat(errors).hasSize(100).doesNotContain(ErrorCode.NONE);
             assertThat(log.everything()).contains("a transactional batch needs a producer");
             assertThat(log.warnings()).hasSize(21).last().asString().contains("80 more");
         }
