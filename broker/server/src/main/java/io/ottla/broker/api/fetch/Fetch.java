@@ -247,7 +247,7 @@ final class Fetch {
             needsColdRecords = true;
             fired(round, true);
         } else if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= minBytes) {
-            charge(FetchBudget.fit(fetched, terms.maxBytes()));
+            charge(FetchBudget.fit(wanted, fetched, terms.maxBytes()));
         } else {
             fetched.forEach(FetchedRecords::release);
             watch(fetched, minBytes - bytes, isAnyLoading);

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.fetch;
 
+import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.storage.log.read.AtLeast;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +49,18 @@ final class FetchBudget {
     }
 
     /**
-     * Removes the records that exceed {@code maxBytes}, after each shard has read up to {@code maxBytes} by itself. The
-     * records of a partition stay or go as a whole. The next request reads the removed records again.
+     * Removes the records that exceed a limit, after each shard has read up to {@code maxBytes} by itself, and a first batch
+     * of any size. The records of a partition stay or go as a whole. The next request reads the removed records again.
+     *
+     * @param fetched the records of the {@code asked} partitions, in the same order
      */
-    static List<FetchedRecords> fit(List<FetchedRecords> fetched, int maxBytes) {
+    static List<FetchedRecords> fit(List<FetchPartition> asked, List<FetchedRecords> fetched, int maxBytes) {
         FetchBudget budget = new FetchBudget(maxBytes);
         List<FetchedRecords> fitting = new ArrayList<>(fetched.size());
-        for (FetchedRecords partition : fetched) {
-            boolean fits = partition.recordsSizeInBytes() <= budget.bytesLeft || !budget.foundAny;
+        for (int place = 0; place < fetched.size(); place++) {
+            FetchedRecords partition = fetched.get(place);
+            int limit = Math.clamp(asked.get(place).maxBytes(), 0, budget.bytesLeft);
+            boolean fits = partition.recordsSizeInBytes() <= limit || !budget.foundAny;
             FetchedRecords kept = fits && !budget.hasEnoughPartitions() ? partition : partition.withoutRecords();
             budget.spend(kept.recordsSizeInBytes());
             fitting.add(kept);
