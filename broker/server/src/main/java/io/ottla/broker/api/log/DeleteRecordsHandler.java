@@ -26,13 +26,17 @@ import io.ottla.wire.message.DeleteRecordsResponse;
 import io.ottla.wire.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
 import io.ottla.wire.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * DeleteRecords, versions 0 to 2: deletes the records of a partition before an offset. The offset -1 stands for the
- * high watermark.
+ * high watermark. If a request names a partition several times, its last offset counts.
  *
  * <p>The broker first writes the new start of the log to disk. Otherwise, a crash could bring the records back. Only if
  * the disk is full, the broker goes on without this write. Before it answers, it waits until all live replicas have
@@ -115,12 +119,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             RequestContext context, DeleteRecordsRequest request, Responder<DeleteRecordsResponse> responder) {
         Actor actor = Actor.of(context);
         List<Item> items = new ArrayList<>();
-        for (DeleteRecordsTopic topic : request.topics()) {
-            for (DeleteRecordsPartition partition : topic.partitions()) {
-                items.add(new Item(
-                        new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset(), actor));
-            }
-        }
+        Map<TopicPartition, Long> offsets = offsets(request);
+        offsets.forEach((partition, offset) -> items.add(new Item(partition, offset, actor)));
         query.start(
                 items,
                 answers -> starts.write(() -> awaitFollowers(
@@ -128,10 +128,20 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                         answers,
                         request.timeoutMs(),
                         new Gather.Ending<>(
-                                all -> responder.send(response(request, all)),
+                                all -> responder.send(response(offsets.keySet(), all)),
                                 place -> DeletedRecords.failed(ErrorCode.UNKNOWN_SERVER_ERROR),
                                 responder::fail))),
                 responder::fail);
+    }
+
+    private static Map<TopicPartition, Long> offsets(DeleteRecordsRequest request) {
+        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+        for (DeleteRecordsTopic topic : request.topics()) {
+            for (DeleteRecordsPartition partition : topic.partitions()) {
+                offsets.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset());
+            }
+        }
+        return offsets;
     }
 
     /** Waits until live followers have deleted the records too, but at most {@code timeoutMs}. */
@@ -160,29 +170,26 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 ending);
     }
 
-    private static DeleteRecordsResponse response(DeleteRecordsRequest request, List<DeletedRecords> answers) {
+    /** @param answers one for each partition, in the same order */
+    private static DeleteRecordsResponse response(Set<TopicPartition> partitions, List<DeletedRecords> answers) {
         Iterator<DeletedRecords> next = answers.iterator();
-        List<DeleteRecordsTopicResult> topics = new ArrayList<>();
-        for (DeleteRecordsTopic topic : request.topics()) {
-            List<DeleteRecordsPartitionResult> partitions = new ArrayList<>();
-            for (DeleteRecordsPartition partition : topic.partitions()) {
-                DeletedRecords answer = next.next();
-                partitions.add(new DeleteRecordsPartitionResult()
-                        .partitionIndex(partition.partitionIndex())
-                        .lowWatermark(answer.lowWatermark())
-                        .errorCode(answer.error().code()));
-            }
-            topics.add(new DeleteRecordsTopicResult().name(topic.name()).partitions(partitions));
+        Map<String, DeleteRecordsTopicResult> topics = new LinkedHashMap<>();
+        for (TopicPartition partition : partitions) {
+            DeletedRecords answer = next.next();
+            topics.computeIfAbsent(partition.topic(), name -> new DeleteRecordsTopicResult().name(name))
+                    .partitions()
+                    .add(new DeleteRecordsPartitionResult()
+                            .partitionIndex(partition.partition())
+                            .lowWatermark(answer.lowWatermark())
+                            .errorCode(answer.error().code()));
         }
-        return new DeleteRecordsResponse().topics(topics);
+        return new DeleteRecordsResponse().topics(new ArrayList<>(topics.values()));
     }
 
     @Override
     public Optional<DeleteRecordsResponse> failure(
             RequestContext context, DeleteRecordsRequest request, ErrorCode error) {
-        List<DeletedRecords> answers = new ArrayList<>();
-        request.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> answers.add(DeletedRecords.failed(error))));
-        return Optional.of(response(request, answers));
+        Set<TopicPartition> named = offsets(request).keySet();
+        return Optional.of(response(named, Collections.nCopies(named.size(), DeletedRecords.failed(error))));
     }
 }
