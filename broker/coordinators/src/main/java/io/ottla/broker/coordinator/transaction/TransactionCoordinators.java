@@ -87,6 +87,10 @@ public final class TransactionCoordinators implements OngoingTransactions {
      * {@code reply} gets only the final answer.
      */
     public void ask(TransactionCommand.Request request, CoordinatorReply<TransactionAnswer> reply) {
+        if (request.transactionalId().isEmpty()) {
+            reply.reject(ErrorCode.INVALID_REQUEST);
+            return;
+        }
         coordinators.send(request.transactionalId(), request, new CoordinatorReply<>() {
             @Override
             public void reply(TransactionAnswer answer) {

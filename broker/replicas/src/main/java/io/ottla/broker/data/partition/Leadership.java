@@ -16,6 +16,7 @@ import io.ottla.wire.api.ErrorCode;
  */
 public record Leadership(int leaderId, boolean leads, int epoch, Standing standing, Followed followed) {
     private static final int POSTPONED = -2;
+    private static final int NO_EPOCH = -1;
 
     /** The place of this broker among the replicas of a partition. */
     public enum Standing {
@@ -36,7 +37,7 @@ public record Leadership(int leaderId, boolean leads, int epoch, Standing standi
         if (leaderId == POSTPONED) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        if (believedEpoch >= 0 && believedEpoch < epoch) {
+        if (believedEpoch != NO_EPOCH && believedEpoch < epoch) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
         return believedEpoch > epoch ? ErrorCode.UNKNOWN_LEADER_EPOCH : ErrorCode.NONE;

@@ -222,7 +222,8 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 wanted.add(new FetchPartition(
                         target,
                         name,
-                        partition.currentLeaderEpoch(),
+                        // Only Fetch takes each negative number for "no epoch".
+                        Math.max(-1, partition.currentLeaderEpoch()),
                         partition.fetchOffset(),
                         partition.lastFetchedEpoch(),
                         partition.logStartOffset(),

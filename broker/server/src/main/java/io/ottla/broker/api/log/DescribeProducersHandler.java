@@ -12,6 +12,8 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.decide.TopicNames;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.producer.ProducerView;
@@ -93,7 +95,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     @Override
     public Permit<DescribeProducersRequest, DescribeProducersResponse> permit(
             RequestContext context, DescribeProducersRequest request) {
-        return Parted.topics(context, Operation.READ, request.topics(), TopicRequest::name)
+        return Parted.of(request.topics(), topic -> errorOf(topic.name(), context))
                 .permit(
                         request::topics,
                         (response, refused, error) -> response.topics(Parted.joined(
@@ -101,6 +103,15 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                                 failure(context, new DescribeProducersRequest().topics(refused), error)
                                         .orElseThrow()
                                         .topics())));
+    }
+
+    private static ErrorCode errorOf(String topic, RequestContext context) {
+        if (TopicNames.validate(topic).isPresent()) {
+            return ErrorCode.INVALID_TOPIC_EXCEPTION;
+        }
+        return context.access().may(Operation.READ, ResourceKind.TOPIC, topic)
+                ? ErrorCode.NONE
+                : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
     @Override

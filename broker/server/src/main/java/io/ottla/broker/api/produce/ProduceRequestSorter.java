@@ -109,7 +109,9 @@ final class ProduceRequestSorter {
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             TopicImage known = byId ? topics.topic(topic.topicId()) : topics.topic(topic.name());
             String name = byId ? nameOf(known) : topic.name();
-            ErrorCode forTopic = mayWrite(context.access(), name) ? forAll : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+            ErrorCode forTopic = forAll != ErrorCode.NONE || mayWrite(context.access(), name)
+                    ? forAll
+                    : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
                 ErrorCode error = forTopic;
                 if (error == ErrorCode.NONE) {

@@ -55,10 +55,6 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
     @Override
     public void handle(
             RequestContext context, AddOffsetsToTxnRequest request, Responder<AddOffsetsToTxnResponse> responder) {
-        if (request.transactionalId().isEmpty()) {
-            responder.send(failed(ErrorCode.INVALID_REQUEST));
-            return;
-        }
         TransactionalProducer producer =
                 new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
         AddPartitions command = new AddPartitions(

@@ -43,10 +43,6 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest, EndTxnResp
 
     @Override
     public void handle(RequestContext context, EndTxnRequest request, Responder<EndTxnResponse> responder) {
-        if (request.transactionalId().isEmpty()) {
-            responder.send(failed(ErrorCode.INVALID_REQUEST));
-            return;
-        }
         TransactionalProducer producer =
                 new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
         EndTransaction command = new EndTransaction(

@@ -64,8 +64,6 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
             responder.send(failed(ErrorCode.INVALID_REQUEST));
         } else if (request.transactionalId() == null) {
             ids.next(fresh -> responder.send(idempotent(fresh)));
-        } else if (request.transactionalId().isEmpty()) {
-            responder.send(failed(ErrorCode.INVALID_REQUEST));
         } else {
             InitialiseProducer command = new InitialiseProducer(
                     request.transactionalId(),
