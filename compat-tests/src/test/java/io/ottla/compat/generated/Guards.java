@@ -1,8 +1,11 @@
 package io.ottla.compat.generated;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Defuses the requests that both clusters would obey, and that would spoil them for the later sequences. */
 final class Guards {
@@ -14,8 +17,26 @@ final class Guards {
             // A quota for all users or for this address would throttle the test itself.
             case ALTER_CLIENT_QUOTAS -> hasSmallQuota(body) ? onlyValidating(step) : step;
             case ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> hasRiskySetting(body) ? onlyValidating(step) : step;
+            // Kafka drops batches without a sign if a partition has two or none. Stored sequences show both
+            // differences.
+            case PRODUCE -> step.withBody(withOneBatchForEachPartition(body));
             default -> step;
         };
+    }
+
+    private static JsonNode withOneBatchForEachPartition(JsonNode body) {
+        JsonNode copy = body.deepCopy();
+        Set<List<Object>> seen = new HashSet<>();
+        for (JsonNode topic : copy.path("topicData")) {
+            if (topic.get("partitionData") instanceof ArrayNode partitions) {
+                partitions.removeIf(partition -> !partition.has("records")
+                        || !seen.add(List.of(
+                                topic.path("name"),
+                                topic.path("topicId"),
+                                partition.path("index").asInt())));
+            }
+        }
+        return copy;
     }
 
     private static boolean hasSmallQuota(JsonNode body) {

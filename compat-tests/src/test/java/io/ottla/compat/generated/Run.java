@@ -63,14 +63,20 @@ final class Run {
         int error = response.path("error_code").asInt();
         if (error == 0 || error == Errors.MEMBER_ID_REQUIRED.code()) {
             step.keep().forEachEntry((name, pointer) -> {
-                JsonNode value = response.at(pointer.asText());
+                JsonNode value = pointer.asText().startsWith("/")
+                        ? response.at(pointer.asText())
+                        : sentNumber(step.body().path(pointer.asText()));
                 if (!value.isMissingNode() && !value.isNull()) {
                     symbols.keep(name, withNamesOfRequests(value));
                 }
             });
         }
         settling.after(step, response, symbols);
-        return lines.of(response);
+        return lines.of(TopicEntries.joined(step.api(), response));
+    }
+
+    private JsonNode sentNumber(JsonNode written) {
+        return Json.of(written.isTextual() ? symbols.number(written.asText()) : written.asLong());
     }
 
     /** Renames {@code topic_id} to {@code topicId}, so that a member can send back the assignment that it got. */

@@ -14,7 +14,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * </pre>
  *
  * @param body the fields that differ from the defaults of the spec, with {@linkplain Symbols symbols}
- * @param keep for each symbol that the response defines, the JSON pointer to its value
+ * @param keep for each symbol that the response defines, the JSON pointer to its value. The name of a field instead keeps
+ *     a number that the request has sent with success, such as the epoch of a share session
  * @param ordinaryBody the body before it got its odd values
  */
 record Step(ApiKeys api, short version, Sender sender, JsonNode body, JsonNode keep, JsonNode ordinaryBody) {
