@@ -83,7 +83,7 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
             RequestContext context, ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
         Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
         List<String> unknown = new ArrayList<>();
-        for (String name : request.stateFilters()) {
+        for (String name : new LinkedHashSet<>(request.stateFilters())) {
             TransactionState.named(name).ifPresentOrElse(states::add, () -> unknown.add(name));
         }
         TransactionFilter filter = new TransactionFilter(
