@@ -11,13 +11,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * In some responses, the entry of a topic only holds the results of its partitions. A request may name a topic twice, or
- * without partitions. Kafka then mostly joins or drops the entries, and Ottla mostly echoes them. Clients read the same results from
+ * without partitions. One broker may then join or drop the entries, while the other echoes them. Clients read the same results from
  * both.
  */
 final class TopicEntries {
     private static final Set<ApiKeys> OF_PARTITIONS = Set.of(
             ApiKeys.PRODUCE,
             ApiKeys.FETCH,
+            ApiKeys.TXN_OFFSET_COMMIT,
             ApiKeys.LIST_OFFSETS,
             ApiKeys.ADD_PARTITIONS_TO_TXN,
             ApiKeys.WRITE_TXN_MARKERS);
