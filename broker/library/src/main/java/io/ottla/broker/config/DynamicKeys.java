@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tells which stored keys of brokers, topics and groups have an effect. A dynamic key of brokers has one only if it is
@@ -32,13 +34,19 @@ public final class DynamicKeys {
             remote.list.offsets.request.timeout.ms""".split("\\s"));
 
     /** The TLS and the limits of one listener. */
-    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\."
-            + "(ssl\\.(?!engine\\.factory\\.class$).+|max\\.connections|max\\.connection\\.creation\\.rate)");
+    private static final Pattern OF_LISTENER = Pattern.compile("(?<prefix>listener\\.name\\.[^.]+\\.)"
+            + "((?<tls>ssl\\.(?!engine\\.factory\\.class$).+)|max\\.connections|max\\.connection\\.creation\\.rate)");
 
     /** The keys in which Ottla's nodes and commands keep their state. */
     private static final Pattern STATE = Pattern.compile("ottla\\.(tier\\.claimed|schemas\\.deleted\\.epoch"
             + "|balance\\.(cordoned|throttled|settled\\.brokers|drained\\.\\d+)"
             + "|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id))");
+
+    /** The defaults of topics by which a controller decides. It follows no other own key, except those of TLS. */
+    private static final Set<String> OF_CONTROLLER = Set.of("min.insync.replicas", "unclean.leader.election.enable");
+
+    /** A group that was stored by Kafka may name a plug-in here. */
+    private static final String STREAMS_ASSIGNOR = "streams.assignor.name";
 
     private DynamicKeys() {}
 
@@ -50,6 +58,20 @@ public final class DynamicKeys {
                 || STATE.matcher(key).matches();
     }
 
+    private static boolean isFollowedBy(Settings node, String key) {
+        Matcher ofListener = OF_LISTENER.matcher(key);
+        if (!ofListener.matches()) {
+            return node.node().isBroker()
+                    ? isFollowed(key)
+                    : (OF_CONTROLLER.contains(key) || STATE.matcher(key).matches());
+        }
+        // The limits of a controller listener are fixed, so that no change can lock out the quorum.
+        Stream<String> following = ofListener.group("tls") == null
+                ? node.network().listeners().stream().map(Listener::name)
+                : node.network().encrypted(node.controller().quorum()).keySet().stream();
+        return isFollowed(key) && following.map(ListenerKey::prefix).anyMatch(ofListener.group("prefix")::equals);
+    }
+
     private static boolean isDefaultOfTopics(String key) {
         return ConfigDefinitions.topic().keys().stream()
                 .anyMatch(ofTopic ->
@@ -57,18 +79,19 @@ public final class DynamicKeys {
     }
 
     /**
-     * Returns a broker's dynamic keys that have no effect, sorted. A value that only repeats the broker's file or
-     * Kafka's default is left out.
+     * Returns a node's dynamic keys that have no effect, sorted. A value that only repeats the node's file or Kafka's
+     * default is left out. A node that is only a controller leaves the keys of all brokers to them.
      *
-     * @param file the broker's configuration without dynamic values
-     * @param current the same with its dynamic values
+     * @param current the node's configuration with its dynamic values
      */
-    public static List<String> ignored(BrokerConfigs file, BrokerConfigs current) {
-        Set<String> keys = new TreeSet<>(current.dynamicOfAll().keySet());
-        keys.addAll(current.dynamicOfThis().keySet());
+    public static List<String> ignored(Settings node, BrokerConfigs current) {
+        Set<String> keys = new TreeSet<>(current.dynamicOfThis().keySet());
+        if (node.node().isBroker()) {
+            keys.addAll(current.dynamicOfAll().keySet());
+        }
         return keys.stream()
-                .filter(key ->
-                        !isFollowed(key) && !Objects.equals(current.given().get(key), textIn(file, key)))
+                .filter(key -> !isFollowedBy(node, key)
+                        && !Objects.equals(current.given().get(key), textIn(node.configs(), key)))
                 .toList();
     }
 
@@ -86,6 +109,9 @@ public final class DynamicKeys {
     public static List<String> ignored(Map<String, String> own, ConfigDefinitions definitions) {
         Set<String> keys = new TreeSet<>(KeysWithoutEffect.changedIn(own, definitions));
         own.keySet().stream().filter(key -> definitions.find(key).isEmpty()).forEach(keys::add);
+        if (!own.getOrDefault(STREAMS_ASSIGNOR, "sticky").strip().equals("sticky")) {
+            keys.add(STREAMS_ASSIGNOR);
+        }
         return List.copyOf(keys);
     }
 }

@@ -22,6 +22,15 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
             "connection.failed.authentication.delay.ms",
             SaslSettingsReader.SCRAM_DISCONNECT);
 
+    /** The keys that Kafka also applies to controller listeners. Ottla's have one thread, and their own memory. */
+    private static final List<String> OF_BROKER_LISTENERS = List.of(
+            "num.network.threads",
+            "queued.max.request.bytes",
+            "max.connections",
+            "max.connections.per.ip",
+            "max.connections.per.ip.overrides",
+            "max.connection.creation.rate");
+
     /** The variables of config providers, shells, Kubernetes, Windows and templates. */
     private static final String VARIABLE =
             "\\$\\{[^}]+}|\\$\\([A-Z_]\\w*\\)|\\{\\{.+}}|(?<![^\\s\"'=/:,@])(\\$[A-Z_]{2,}[A-Z_\\d]*\\b|%[A-Z_]{2,}[A-Z_\\d]*%)";
@@ -31,6 +40,11 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
         warnOfRoles();
         if (!keys.has(OttlaKeys.CONSOLE_LISTENER)) {
             warn(Writes.KEY::equals, OttlaKeys.CONSOLE_LISTENER + " is not set");
+        }
+        if (!values.list("process.roles").contains("broker")) {
+            warn(
+                    key -> OF_BROKER_LISTENERS.contains(key) && !Refusals.isDefault(key, keys.get(key)),
+                    "this node is only a controller");
         }
         for (String key : keys.values().keySet()) {
             if (key.startsWith(ListenerKey.PREFIX) && !ProtectingKeys.has(key) && !key.contains(".sasl.")) {

@@ -116,7 +116,7 @@ final class BrokerRole {
                 new BalanceWiring(node, network, replication.others()),
                 new BackupWiring(tier, service, groups, shareStates),
                 new LogReportWiring(node, service),
-                new IgnoredKeysWatch(node.settings().configs(), node.id()),
+                new IgnoredKeysWatch(node.settings()),
                 telemetry,
                 schemas,
                 mirrors.isPresent() ? mirrors.get() : ABSENT,

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.DynamicKeys;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.ImageListener;
@@ -21,17 +22,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells the operator of stored settings that have no effect, at the start and after each change. Keys of brokers go to
  * the log and to {@code ottla status}. Keys of topics and groups go to the log, in one line for all that change at once.
+ * A node that is only a controller logs its own keys.
  */
 final class IgnoredKeysWatch implements BrokerPart, ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(IgnoredKeysWatch.class);
 
-    private final BrokerConfigs file;
-    private final int nodeId;
+    private final Settings settings;
     private volatile List<String> ofBroker = List.of();
 
-    IgnoredKeysWatch(BrokerConfigs file, int nodeId) {
-        this.file = file;
-        this.nodeId = nodeId;
+    IgnoredKeysWatch(Settings settings) {
+        this.settings = settings;
     }
 
     @Override
@@ -41,25 +41,27 @@ final class IgnoredKeysWatch implements BrokerPart, ImageListener {
 
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        int nodeId = settings.node().nodeId();
         if (delta.configuresBroker(nodeId)) {
-            checkBroker(file.at(before, nodeId), file.at(after, nodeId));
+            checkNode(settings.configs().at(before, nodeId), settings.configs().at(after, nodeId));
         }
-        if (!delta.configs().isEmpty()) {
+        if (settings.node().isBroker() && !delta.configs().isEmpty()) {
             checkOwnKeys(ConfigResource.Type.TOPIC, before, after, delta);
             checkOwnKeys(ConfigResource.Type.GROUP, before, after, delta);
         }
     }
 
-    private void checkBroker(BrokerConfigs before, BrokerConfigs after) {
-        ofBroker = DynamicKeys.ignored(file, after);
+    private void checkNode(BrokerConfigs before, BrokerConfigs after) {
+        ofBroker = DynamicKeys.ignored(settings, after);
         List<String> changed = ofBroker.stream()
                 .filter(key ->
                         !Objects.equals(before.given().get(key), after.given().get(key)))
                 .toList();
         if (!changed.isEmpty()) {
             LOG.warn(
-                    "Dynamic settings have no effect on this broker, even after a restart: {}. If a key has an effect"
-                            + " in the broker's file, set it there",
+                    "Dynamic settings have no effect on this {}, even after a restart: {}. If a key has an effect"
+                            + " in the node's file, set it there",
+                    settings.node().isBroker() ? "broker" : "controller",
                     listed(changed));
         }
     }

@@ -179,6 +179,7 @@ public final class NodeStart {
             broker.get().serve(controller, beforeStop, quorum);
             ClusterFolder.warnOfMissingUsers(settings, controller.image().security());
         } else {
+            controller.addListener(new IgnoredKeysWatch(settings));
             node.progress().complete();
         }
         metadataDisk.beginFilling();

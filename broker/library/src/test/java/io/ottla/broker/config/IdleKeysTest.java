@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A key that does not do what it seems to do gets a warning. */
 class IdleKeysTest {
     private static final String BUCKET = "~storage.s3.bucket.name=b ";
+    private static final String CONTROLLER = "process.roles=controller listeners=CONTROLLER://localhost:1 ";
     private static final String LOGIN = BUCKET + "~storage.aws.secret.access.key=hush ~storage.aws.access.key.id=";
 
     /** @param pairs keys with their values, separated by blanks. A tilde stands for {@code rsm.config.} */
@@ -53,6 +54,8 @@ class IdleKeysTest {
         "ottla.console.writes=none, ottla.console.writes, ottla.console.listener",
         "listener.name.plaintext.message.max.bytes=1, plaintext.message.max.bytes, single listener",
         "listener.name.plaintext.num.network.threads=6, plaintext.num.network.threads, single listener",
+        CONTROLLER + "num.network.threads=8, num.network.threads, only a controller",
+        CONTROLLER + "max.connections.per.ip=8, max.connections.per.ip, only a controller",
         "listener.name.other.max.connections=1, other.max.connections, no listener",
         "process.roles=broker controller.quorum.voters=2@localhost:9093 controller.quorum.auto.join.enable=true,"
                 + " auto.join.enable, no controller",
@@ -84,6 +87,7 @@ class IdleKeysTest {
                 LOGIN + "a$B%c",
                 "ssl.principal.mapping.rules=RULE:^CN=(?<name>.*)$/${name}/",
                 "listener.name.plaintext.max.connections=1",
+                CONTROLLER + "num.network.threads=3 listener.name.controller.max.connections=8",
                 BUCKET + "remote.log.storage.system.enable=false"
             })
     void aClearSettingGetsNoWarning(String pairs) {
