@@ -126,6 +126,16 @@ class ChecksLikeReferenceTest {
                 Map.of("errors.deadletterqueue.topic.name", "__letters"));
     }
 
+    @Test
+    void aGroupsWarmUpReplicasAreBoundedAsByKafka() {
+        Map<String, String> file = with(FILE, "group.streams.max.warmup.replicas", "5");
+        Map<String, String> after = Map.of("streams.num.warmup.replicas", "6");
+
+        assertThat(outcome(() -> GroupConfigCheck.check(after, BrokerConfigs.of(file))))
+                .isEqualTo(new ReferenceBroker(file).validate(ConfigResource.Type.GROUP, "g", Map.of(), after))
+                .isNotEqualTo(outcome(() -> GroupConfigCheck.check(after, ours)));
+    }
+
     @ParameterizedTest
     @MethodSource("groups")
     void aGroupsConfigurationIsCheckedAsByKafka(Map<String, String> after) {

@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.group;
 import static io.ottla.broker.coordinator.group.ShareRun.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareState;
@@ -39,6 +40,23 @@ class ShareInitializationTest {
 
         assertThat(partitions(group.heartbeat("a"))).containsExactly(0, 1);
         assertThat(group.startOffsets()).containsExactly(-1L, -1L);
+    }
+
+    @Test
+    void aJobWithoutAResultIsRepeatedAfterTheRetryInterval() {
+        MachineRun patient =
+                new MachineRun(1, SingleNode.configsWith("group.share.initialize.retry.interval.ms", "7000"));
+        ShareRun workers = new ShareRun(patient);
+        workers.join("a", "jobs");
+        patient.effects.clear();
+
+        patient.advance(6_999);
+        workers.heartbeat("a");
+        assertThat(patient.effects).isEmpty();
+
+        patient.advance(1);
+        workers.heartbeat("a");
+        assertThat(patient.effects).hasSize(1);
     }
 
     @Test

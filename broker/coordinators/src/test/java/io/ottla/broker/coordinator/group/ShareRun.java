@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 final class ShareRun implements ShareStates {
     static final String GROUP = "workers";
 
-    final MachineRun run = new MachineRun(1);
-    final Uuid jobs = run.createTopic("jobs", 2);
+    final MachineRun run;
+    final Uuid jobs;
     final Map<SharePartitionKey, ShareState> states = new LinkedHashMap<>();
 
     /** The partitions whose share coordinator is out of reach. */
@@ -38,6 +38,15 @@ final class ShareRun implements ShareStates {
     boolean hidesStates;
 
     private final Map<String, Integer> epochs = new HashMap<>();
+
+    ShareRun() {
+        this(new MachineRun(1));
+    }
+
+    ShareRun(MachineRun run) {
+        this.run = run;
+        this.jobs = run.createTopic("jobs", 2);
+    }
 
     ShareGroupHeartbeatResponse join(String memberId, String... topics) {
         return heartbeat(memberId, 0, List.of(topics));

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.group.streams.task.TaskRole;
 import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.wire.api.ErrorCode;
@@ -43,6 +44,17 @@ class StreamsMembershipTest {
 
         scene.run.advance(1_000);
         assertThat(second.statuses()).isEmpty();
+    }
+
+    @Test
+    void aFullGroupRefusesFurtherMembers() {
+        StreamsScene small = new StreamsScene(new MachineRun(1, SingleNode.configsWith("group.streams.max.size", "1")));
+        small.join("a");
+        small.join("b");
+
+        assertThat(small.describe().members())
+                .extracting(member -> member.memberId())
+                .containsExactly("a");
     }
 
     @Test

@@ -130,6 +130,22 @@ class GssapiListenerTest {
     }
 
     @Test
+    void aNodeAsksForATicketOfTheConfiguredService() {
+        ClientLogin login = settings(TestKerberos.login(SERVICE, keyTab))
+                .set("listeners", "SASL_PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
+                .set("listener.security.protocol.map", "SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
+                .set("controller.quorum.voters", "1@localhost:2,2@localhost:3")
+                .set("sasl.kerberos.service.name", "absent")
+                .build()
+                .network()
+                .ownLogins()
+                .atBrokers()
+                .orElseThrow();
+
+        assertThatThrownBy(login.at("localhost")::prepare).hasMessageContaining("absent/localhost");
+    }
+
+    @Test
     void aTicketForAnotherServiceIsRefusedAndTheLogSaysWhy() throws Exception {
         Path unused = kerberos.keyTab("other/localhost");
         assertThat(unused).exists();

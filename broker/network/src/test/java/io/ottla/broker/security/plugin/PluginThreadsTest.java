@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.plugin.PluginThreads;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -15,7 +17,10 @@ import org.junit.jupiter.api.Timeout;
 class PluginThreadsTest {
     @Test
     void aLateCallIsRefusedByName() {
-        assertThatThrownBy(() -> new PluginThreads("a.Slow", 1).call("t", new CompletableFuture<>()::get))
+        PluginThreads threads =
+                PluginThreads.of(Map.of("plugin", "a.Slow", "ottla.plugin.timeout.ms", "1"), List.of("plugin"));
+
+        assertThatThrownBy(() -> threads.call("t", new CompletableFuture<>()::get))
                 .hasMessageStartingWith("the plug-in a.Slow did not respond within 1 ms");
     }
 

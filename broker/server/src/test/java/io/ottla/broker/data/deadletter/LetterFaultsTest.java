@@ -10,6 +10,7 @@ import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -143,6 +144,20 @@ class LetterFaultsTest {
     }
 
     @Test
+    void theBrokersPrefixDecidesWhichTopicsTakeLetters() {
+        PostOffice office = office(Map.of("errors.deadletterqueue.topic.name.prefix", "letters."));
+        office.createTarget();
+        office.reject(0);
+        office.broker.advance(60_000);
+        assertThat(office.values()).isEmpty();
+
+        office.set(new ConfigResource(ConfigResource.Type.BROKER, ""), Destination.NAME_PREFIX, "dlq.w");
+        office.broker.advance(2_000);
+
+        assertThat(office.values()).containsExactly("a");
+    }
+
+    @Test
     void theLogNamesTheNextObstacleToo() {
         PostOffice office = office(Map.of());
         office.reject(0);
@@ -169,7 +184,7 @@ class LetterFaultsTest {
 
     @Test
     void aMissingTopicIsCreatedIfTheBrokerMay() {
-        PostOffice office = office(Map.of(Destination.CREATION_ENABLE, "true"));
+        PostOffice office = office(Map.of("errors.deadletterqueue.auto.create.topics.enable", "true"));
         office.reject(0);
         office.broker.advance(100);
         assertThat(office.values()).containsExactly("a");

@@ -59,9 +59,13 @@ final class PostOffice {
     }
 
     void setOfGroup(String key, String value) {
+        set(new ConfigResource(ConfigResource.Type.GROUP, "g"), key, value);
+    }
+
+    void set(ConfigResource resource, String key, String value) {
         broker.apply(new ConfigRecord()
-                .resourceType(ConfigResource.Type.GROUP.id())
-                .resourceName("g")
+                .resourceType(resource.type().id())
+                .resourceName(resource.name())
                 .name(key)
                 .value(value));
         broker.publishWithoutSettling();

@@ -20,6 +20,7 @@ import io.ottla.wire.record.metadata.ConfigRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -88,6 +89,19 @@ class ReplicatedPartitionTest {
         topic.elect(2);
 
         assertThat(errorOf(written)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void aSilentFollowerLeavesAfterTheConfiguredLag() {
+        SimulatedBroker strict = SimulatedBroker.start(1, Map.of("replica.lag.time.max.ms", "4000"));
+        ReplicatedTopic topic = new ReplicatedTopic(strict, 1, 1, 2);
+        topic.produce("a");
+
+        strict.advance(3_000);
+        assertThat(topic.changes).isEmpty();
+
+        strict.advance(4_000);
+        assertThat(topic.changes).hasSize(1);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -131,6 +132,21 @@ class TieredFollowersTest {
         write();
         addReplicas(1, 2, 3);
         assertThat(localStart(2)).isZero();
+        assertHasPast(3);
+    }
+
+    @Test
+    void aDynamicRequestToSkipAllUploadsHoldsToo() {
+        begin(1);
+        partition
+                .cluster
+                .operator()
+                .configure(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""),
+                        "follower.fetch.last.tiered.offset.enable",
+                        "true");
+        write();
+        addReplicas(1, 3);
         assertHasPast(3);
     }
 
