@@ -8,8 +8,8 @@ import java.util.TreeSet;
 
 /**
  * Finds the keys of a node that Ottla accepts, but would not act on as they are written. It compares the written keys
- * with those that a start has kept, and so needs no list of bad keys. Only {@link KeysWithoutEffect} and {@link
- * #OF_TIERING_PLUGINS} are harmless.
+ * with those that a start has kept, and so needs no list of bad keys. Only {@link KeysWithoutEffect}, {@link
+ * LeftoverKeys} and {@link #OF_TIERING_PLUGINS} are harmless.
  */
 final class IgnoredKeys {
     /** These keys tune Aiven's plug-in and Kafka's metadata manager, whose work Ottla does itself. */
@@ -47,6 +47,7 @@ final class IgnoredKeys {
     /** Kafka finds no key in a stray line either. The other keys have a meaning, although no list names them. */
     private static boolean isHarmless(String unknownKey) {
         return StrayLines.isStandIn(unknownKey)
+                || LeftoverKeys.has(unknownKey)
                 || unknownKey.matches(OF_TIERING_PLUGINS)
                 || unknownKey.startsWith(ConfigProviders.KEY + ".")
                 || List.of(OttlaKeys.CREATE_TOPICS, OttlaKeys.CREATE_TOPICS_SEPARATOR)

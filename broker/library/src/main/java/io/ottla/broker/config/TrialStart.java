@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.config.provider.ConfigProviders;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.storage.dirs.MetaProperties;
@@ -34,7 +35,10 @@ public record TrialStart(List<Refused> refusals, List<Ignored> ignored, List<Str
 
     /** Tries the keys that a running broker has told. It keeps its secrets and files to itself. */
     public static TrialStart ofDescribed(Map<String, String> keys) {
-        return of(GivenKeys.of(keys), SettingsReader::checkWithoutSecrets);
+        // The broker has replaced the variables, so the keys of its config providers have done their work.
+        Map<String, String> resolved = new LinkedHashMap<>(keys);
+        resolved.keySet().removeIf(key -> key.startsWith(ConfigProviders.KEY + "."));
+        return of(GivenKeys.of(resolved), SettingsReader::checkWithoutSecrets);
     }
 
     /** Tries the keys of a file, and the certificates and folders that they name. */

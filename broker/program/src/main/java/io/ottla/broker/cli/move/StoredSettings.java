@@ -2,15 +2,17 @@ package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.DynamicKeys;
 import io.ottla.broker.config.KeysWithoutEffect;
+import io.ottla.broker.config.LeftoverKeys;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Judges the settings that a cluster stores for brokers, topics, groups and client metrics. A key that Ottla would not
- * act on is an obstacle, unless it is known to tune only a part that Ottla lacks.
+ * act on is an obstacle, unless it is known to tune only a part that Ottla lacks, or to be a leftover.
  */
 final class StoredSettings {
     /** The broker starts these threads before it reads the cluster's metadata. */
@@ -43,7 +45,9 @@ final class StoredSettings {
 
     private static Finding judge(String subject, String kind, String key, String step) {
         return KeysWithoutEffect.of(key)
-                .map(row -> Finding.note(subject, kind + shown(key) + " has no effect, since " + row.reason()))
+                .map(KeysWithoutEffect::reason)
+                .or(() -> Optional.of(LeftoverKeys.REASON).filter(reason -> LeftoverKeys.has(key)))
+                .map(reason -> Finding.note(subject, kind + shown(key) + " has no effect, since " + reason))
                 .orElseGet(() -> Finding.obstacle(subject, "Ottla would ignore " + kind + shown(key), step));
     }
 

@@ -69,10 +69,55 @@ class MoveReportTest {
 
     @ParameterizedTest
     @CsvSource({
+        "zookeeper.connection.timeout.ms, 18000",
+        "inter.broker.protocol.version, 3.9",
+        "log.message.format.version, 3.9",
+        "confluent.support.metrics.enable, false",
+        "confluent.license.topic.replication.factor, 1",
+        "max.request.size, 1048576",
+        "logs.dir, /opt/bitnami/kafka/logs"
+    })
+    void aLeftoverInTheFileIsOnlyANote(String key, String value) {
+        set.put(key, value);
+
+        assertThat(report(false)).contains("Note", key);
+    }
+
+    @Test
+    void storedLeftoversAreOnlyNotes() {
+        dynamicKeys.add("log.message.downconversion.enable");
+        topics.add(new ClusterFacts.Topic("old", 3, 1, Map.of("message.format.version", "3.0")));
+
+        assertThat(report(false))
+                .contains("log.message.downconversion.enable has no effect", "message.format.version has no effect");
+    }
+
+    @Test
+    void theKeysOfConfigProvidersAreNotCalledIgnored() {
+        set.put("config.providers", "env");
+        set.put("config.providers.env.class", "");
+
+        assertThat(report(false)).doesNotContain("Note");
+    }
+
+    @Test
+    void leftoversHideNoObstacle() {
+        set.put("inter.broker.protocol.version", "3.9");
+        set.put("log.message.timestamp.difference.max.ms", "1000");
+        set.put("zookeeper.metadata.migration.enable", "true");
+
+        assertThat(report(true))
+                .contains("remove log.message.timestamp.difference.max.ms,", "migration from ZooKeeper")
+                .endsWith("Obstacles: 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "metric.reporters, com.example.Own",
         "replica.selector.class, com.example.Own",
         "group.consumer.assignors, 'uniform,com.example.Own'",
         "transaction.two.phase.commit.enable, true",
+        "confluent.balancer.enable, true",
         "key.of.a.newer.kafka, ''"
     })
     void aKeyThatWouldLoseItsEffectIsAnObstacle(String key, String value) {
