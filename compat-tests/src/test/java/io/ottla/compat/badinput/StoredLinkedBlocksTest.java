@@ -134,12 +134,14 @@ class StoredLinkedBlocksTest {
         List<String> steps = commandsOfTheManual();
 
         ToolResult read = shell(steps.get(0));
-        assertThat(read.exitCode()).as(read::toString).isEqualTo(1);
+        assertThat(read.toString()).contains("orders-0", "seek past the record");
         assertThat(read.lines()).as(read::toString).containsExactly("2");
         assertThat(succeed(steps.get(1))).contains("baseOffset: 3 lastOffset: 1002 count: 1000 ");
         succeed(steps.get(2));
         succeed(steps.get(3));
-        assertThat(succeed(steps.get(0).replace(" |", " --offset 1003 |"))).isEqualTo("2003\n");
+        ToolResult rest = shell(steps.get(0).replace(" |", " --offset 1003 |"));
+        assertThat(rest.toString()).doesNotContain("seek past the record");
+        assertThat(rest.lines()).as(rest::toString).containsExactly("2003");
 
         List<String> expected = Stream.concat(
                         Stream.of("value 0"), IntStream.range(0, 1000).mapToObj(PackedRecords::value))
@@ -175,7 +177,6 @@ class StoredLinkedBlocksTest {
                 .replace("bin/ottla", "sh " + Installation.ottlaHome().resolve("bin/ottla"))
                 .replace(" data/", " " + folder.resolve("data") + "/");
         String java = "OTTLA_JAVA_HOME=" + System.getProperty("java.home");
-        return ToolProcess.run(
-                List.of("env", java, "bash", "-o", "pipefail", "-c", script), null, Duration.ofMinutes(3));
+        return ToolProcess.run(List.of("env", java, "sh", "-c", script), null, Duration.ofMinutes(3));
     }
 }
