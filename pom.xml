@@ -49,8 +49,10 @@
     <module>junit/projects/spring-boot-3</module>
     <module>compat-tests/reference</module>
     <module>compat-tests/reference/former</module>
+    <module>compat-tests/reference/kafka-3.9</module>
     <module>compat-tests</module>
     <module>compat-tests/artifacts</module>
+    <module>compat-tests/inventory</module>
     <module>bench</module>
     <module>compat-tests/report</module>
   </modules>
@@ -102,6 +104,7 @@
     <!-- Build-time and test-time dependencies. -->
     <ap-loader.version>4.5-13</ap-loader.version>
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.10.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- The newest version that is complete on Maven Central: the parent POM of newer ones is missing. -->
     <camel.version>4.14.9</camel.version>
@@ -503,7 +506,6 @@
         <module>compat-tests/reference/kafka-2.1</module>
         <module>compat-tests/reference/kafka-2.3</module>
         <module>compat-tests/reference/kafka-2.8</module>
-        <module>compat-tests/reference/kafka-3.9</module>
         <module>compat-tests/reference/kafka-4.1</module>
         <module>compat-tests/reference/mirror-maker</module>
       </modules>

@@ -9,7 +9,7 @@
   <artifactId>ottla-reference-3.9</artifactId>
   <packaging>pom</packaging>
   <name>Ottla :: Kafka 3.9</name>
-  <description>Kafka 3.9, for the long tests that move a running cluster to Ottla and back.</description>
+  <description>Kafka 3.9, for the inventory of newer rules, and for the long tests that move a running cluster to Ottla and back.</description>
 
   <properties>
     <kafka.version>3.9.2</kafka.version>
