@@ -87,6 +87,13 @@ final class Symbols {
                 return symbol.getKey();
             }
         }
+        // A response may repeat an odd value that was made from a random id, such as "$member/8".
+        for (Map.Entry<String, JsonNode> symbol : kept.entrySet()) {
+            String id = symbol.getValue().asText();
+            if (id.length() == NO_ID.length() && text.contains(id)) {
+                return written(text.replace(id, symbol.getKey()));
+            }
+        }
         for (Map.Entry<String, String> topic : topicIds.entrySet()) {
             if (topic.getValue().equals(text)) {
                 return written(topic.getKey()) + ".id";
