@@ -9,7 +9,6 @@ import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ShareAcknowledgeRequest;
 import io.ottla.wire.message.ShareFetchRequest;
 import java.util.ArrayList;
@@ -28,39 +27,47 @@ final class Acknowledgements {
     private final Map<ReplicaId, List<Acknowledgement>> ranges = new LinkedHashMap<>();
     private final Map<ReplicaId, ApiError> outcomes = new LinkedHashMap<>();
 
-    private Acknowledgements(ShareCall call, boolean mayRenew) {
+    /** True for a ShareFetch that only fetches. Its partitions get no outcomes. */
+    private boolean isEmpty;
+
+    private Acknowledgements(ShareCall call, boolean mayRenew, boolean fetches) {
+        this.isEmpty = fetches;
         this.call = call;
         this.mayRenew = mayRenew;
     }
 
     static Acknowledgements of(ShareCall call, ShareFetchRequest request) {
-        Acknowledgements all = new Acknowledgements(call, request.isRenewAck());
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), true);
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             for (ShareFetchRequest.FetchPartition partition : topic.partitions()) {
-                List<Acknowledgement> ranges = all.rangesOf(topic.topicId(), partition.partitionIndex());
+                List<Acknowledgement> ranges = new ArrayList<>();
                 for (var batch : partition.acknowledgementBatches()) {
                     ranges.add(new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
                 }
+                all.put(new ReplicaId(topic.topicId(), partition.partitionIndex()), ranges);
             }
         }
         return all;
     }
 
     static Acknowledgements of(ShareCall call, ShareAcknowledgeRequest request) {
-        Acknowledgements all = new Acknowledgements(call, request.isRenewAck());
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), false);
         for (ShareAcknowledgeRequest.AcknowledgeTopic topic : request.topics()) {
             for (ShareAcknowledgeRequest.AcknowledgePartition partition : topic.partitions()) {
-                List<Acknowledgement> ranges = all.rangesOf(topic.topicId(), partition.partitionIndex());
+                List<Acknowledgement> ranges = new ArrayList<>();
                 for (var batch : partition.acknowledgementBatches()) {
                     ranges.add(new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
                 }
+                all.put(new ReplicaId(topic.topicId(), partition.partitionIndex()), ranges);
             }
         }
         return all;
     }
 
-    private List<Acknowledgement> rangesOf(Uuid topicId, int partition) {
-        return ranges.computeIfAbsent(new ReplicaId(topicId, partition), any -> new ArrayList<>());
+    /** As in Kafka, the last entry of a repeated partition counts. */
+    private void put(ReplicaId id, List<Acknowledgement> ofPartition) {
+        ranges.put(id, ofPartition);
+        isEmpty &= ofPartition.isEmpty();
     }
 
     /** All partitions that the request names. */
@@ -68,8 +75,8 @@ final class Acknowledgements {
         return ranges.keySet();
     }
 
-    boolean hasRecords() {
-        return ranges.values().stream().anyMatch(ofPartition -> !ofPartition.isEmpty());
+    boolean isEmpty() {
+        return isEmpty;
     }
 
     /**
@@ -81,7 +88,7 @@ final class Acknowledgements {
             ShardTurn turn,
             Consumer<Map<ReplicaId, ApiError>> then,
             Consumer<Throwable> onFailure) {
-        List<ShareTarget> targets = hasRecords() ? validTargets() : List.of();
+        List<ShareTarget> targets = isEmpty ? List.of() : validTargets();
         if (targets.isEmpty()) {
             then.accept(outcomes);
         } else {
@@ -116,17 +123,29 @@ final class Acknowledgements {
     /** Returns the partitions that have something to apply. The others get their outcomes now. */
     private List<ShareTarget> validTargets() {
         List<ShareTarget> valid = new ArrayList<>();
-        for (ShareTarget target : call.targets(ranges.keySet(), this::settle)) {
-            List<Acknowledgement> ofTarget = ranges.get(target.id());
-            if (ofTarget.isEmpty()) {
-                settle(target.id(), ErrorCode.NONE);
-            } else if (Acknowledgement.areWellFormed(ofTarget) && (mayRenew || !renews(ofTarget))) {
+        List<ReplicaId> withoutRanges = new ArrayList<>();
+        for (ShareTarget target : call.targets(ranges.keySet(), this::refuse)) {
+            if (ranges.get(target.id()).isEmpty()) {
+                withoutRanges.add(target.id());
+            } else if (isWellFormed(target.id())) {
                 valid.add(target);
             } else {
                 settle(target.id(), ErrorCode.INVALID_REQUEST);
             }
         }
+        if (!valid.isEmpty()) {
+            withoutRanges.forEach(id -> settle(id, ErrorCode.NONE));
+        }
         return valid;
+    }
+
+    /** Kafka checks the topic's id, then the ranges, and then the client's right and the partition. */
+    private void refuse(ReplicaId id, ErrorCode error) {
+        settle(id, error == ErrorCode.UNKNOWN_TOPIC_ID || isWellFormed(id) ? error : ErrorCode.INVALID_REQUEST);
+    }
+
+    private boolean isWellFormed(ReplicaId id) {
+        return Acknowledgement.areWellFormed(ranges.get(id)) && (mayRenew || !renews(ranges.get(id)));
     }
 
     private static boolean renews(List<Acknowledgement> ranges) {

@@ -75,7 +75,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         lockDurationMs = call.lockDurationMs();
         if (call.epoch() != ShareSession.FIRST_EPOCH) {
             call.resume(session -> run(session, turn), this::refuse);
-        } else if (acknowledgements.hasRecords()) {
+        } else if (!acknowledgements.isEmpty()) {
             refuse(ErrorCode.INVALID_REQUEST);
         } else {
             call.sessions()
@@ -122,7 +122,10 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
                 turn,
                 outcomes -> {
                     outcomes.forEach(answer::acknowledged);
-                    if (call.isFinal() || request.maxRecords() <= 0 || maxBytes <= 0) {
+                    if (call.isFinal() || request.isRenewAck()) {
+                        send(0);
+                    } else if (request.maxRecords() <= 0 || maxBytes <= 0) {
+                        List<ShareTarget> unused = call.targets(session.partitions(), answer::refused);
                         send(0);
                     } else {
                         fetchUnlessThrottled(session, call.targets(session.inTurn(), answer::refused));

@@ -40,9 +40,16 @@ record ShareGroupHeartbeatHandler(GroupRequests groups, ShareProtocol protocol)
         if (!access.may(Operation.READ, ResourceKind.GROUP, request.groupId())) {
             return new Permit.Refused<>(ErrorCode.GROUP_AUTHORIZATION_FAILED);
         }
+        // An invalid member id is refused as such later, whatever the client's rights to the topics are.
         return Permit.of(
-                topicsOf(request).stream().allMatch(name -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, name)),
+                !hasMemberId(request)
+                        || topicsOf(request).stream()
+                                .allMatch(name -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, name)),
                 ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    private static boolean hasMemberId(ShareGroupHeartbeatRequest request) {
+        return !request.memberId().isBlank() && request.memberId().length() <= MEMBER_ID_LENGTH_MAX;
     }
 
     private static List<String> topicsOf(ShareGroupHeartbeatRequest request) {
@@ -71,7 +78,7 @@ record ShareGroupHeartbeatHandler(GroupRequests groups, ShareProtocol protocol)
     }
 
     private static Optional<String> faultOf(ShareGroupHeartbeatRequest request) {
-        if (request.memberId().isBlank() || request.memberId().length() > MEMBER_ID_LENGTH_MAX) {
+        if (!hasMemberId(request)) {
             return Optional.of("The member id must have 1 to " + MEMBER_ID_LENGTH_MAX + " characters.");
         }
         if (request.groupId().isBlank()) {

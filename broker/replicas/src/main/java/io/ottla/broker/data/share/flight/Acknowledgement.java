@@ -24,11 +24,11 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> type
     /** Neighbouring records with the same type. */
     record Run(long firstOffset, long lastOffset, Type type) {}
 
-    /** Tells if the ranges ascend without overlaps, and have the right number of known types. */
+    /** Tells if the ranges ascend, and have the right number of known types. A range may begin where the last one ends. */
     public static boolean areWellFormed(List<Acknowledgement> acknowledgements) {
         long previousOffset = -1;
         for (Acknowledgement next : acknowledgements) {
-            if (next.firstOffset <= previousOffset || next.lastOffset < next.firstOffset || !next.hasValidTypes()) {
+            if (next.firstOffset < previousOffset || next.lastOffset < next.firstOffset || !next.hasValidTypes()) {
                 return false;
             }
             previousOffset = next.lastOffset;

@@ -198,11 +198,15 @@ public final class SharePartition<W> {
             return;
         }
         List<Acknowledgement.Run> runs = Acknowledgement.runsOf(acknowledgements);
+        long unlockedOffset = -1;
         for (Acknowledgement.Run run : runs) {
-            ApiError refusal = refusalOf(memberId, run);
+            ApiError refusal = refusalOf(memberId, run, unlockedOffset);
             if (refusal != null) {
                 writes.answerNow(waiter, refusal.code(), refusal.message());
                 return;
+            }
+            if (run.type() != Acknowledgement.Type.RENEW) {
+                unlockedOffset = run.lastOffset();
             }
         }
         boolean needsWrite = false;
@@ -222,8 +226,12 @@ public final class SharePartition<W> {
         return window.between(Math.max(run.firstOffset(), logStartOffset), run.lastOffset());
     }
 
-    /** Returns null if the member may acknowledge the records. */
-    private ApiError refusalOf(String memberId, Acknowledgement.Run run) {
+    /**
+     * Returns null if the member may acknowledge the run.
+     *
+     * @param unlockedOffset the last offset whose lock an earlier run of the same request ends
+     */
+    private ApiError refusalOf(String memberId, Acknowledgement.Run run, long unlockedOffset) {
         if (run.lastOffset() >= window.endOffset()) {
             // Kafka's code depends on whether any records are in flight.
             boolean isEmpty = window.startOffset() == window.endOffset();
@@ -232,7 +240,7 @@ public final class SharePartition<W> {
                     "This leader has not delivered offset " + run.lastOffset() + ". Fetch the record again.");
         }
         for (Span span : spansOf(run)) {
-            if (!span.isLockedBy(memberId)) {
+            if (!span.isLockedBy(memberId) || span.firstOffset() == unlockedOffset) {
                 return new ApiError(
                         ErrorCode.INVALID_RECORD_STATE,
                         "The member holds no lock on offset " + span.firstOffset()

@@ -36,9 +36,19 @@ class RefusedAcknowledgementTest extends OnSharePartition {
                         acknowledge("a", range(0, 2, 5)),
                         acknowledge("a", range(0, 2, -1)),
                         acknowledge("a", range(2, 1, ACCEPT)),
-                        acknowledge("a", range(-1, 1, ACCEPT)),
-                        acknowledge("a", range(1, 2, ACCEPT), range(2, 3, RELEASE))))
+                        acknowledge("a", range(-2, 1, ACCEPT)),
+                        acknowledge("a", range(1, 2, ACCEPT), range(1, 3, RELEASE))))
                 .containsOnly(ErrorCode.INVALID_REQUEST);
+    }
+
+    @Test
+    void oneRequestCannotEndALockTwice() {
+        log.append(4);
+        fetch("a");
+
+        assertThat(acknowledge("a", range(1, 2, ACCEPT), range(2, 3, RELEASE)))
+                .isEqualTo(ErrorCode.INVALID_RECORD_STATE);
+        assertThat(partition.count(RecordState.ACQUIRED)).isEqualTo(4);
     }
 
     @Test
