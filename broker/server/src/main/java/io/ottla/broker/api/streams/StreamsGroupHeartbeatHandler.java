@@ -48,8 +48,10 @@ final class StreamsGroupHeartbeatHandler
                         Permit.of(mayDescribeTopics(context.access(), request), ErrorCode.TOPIC_AUTHORIZATION_FAILED));
     }
 
+    /** An invalid name is refused as such later, whatever the client's rights are. */
     private static boolean mayDescribeTopics(Access access, StreamsGroupHeartbeatRequest request) {
         return request.topology() == null
+                || TopologyRules.checkNames(request.topology()).isPresent()
                 || TopologyRules.topicsOf(request.topology())
                         .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
     }

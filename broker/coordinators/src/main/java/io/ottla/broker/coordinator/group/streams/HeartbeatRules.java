@@ -20,15 +20,17 @@ public final class HeartbeatRules {
 
     /** Returns the reason to refuse the request; empty if there is none. */
     public static Optional<Refusal> check(StreamsGroupHeartbeatRequest request) {
-        return Optional.ofNullable(request.topology())
-                .flatMap(TopologyRules::check)
+        var topology = Optional.ofNullable(request.topology());
+        return topology.flatMap(TopologyRules::checkNames)
                 .or(() -> named("MemberId", request.memberId()))
                 .or(() -> named("GroupId", request.groupId()))
                 .or(() -> named("InstanceId", request.instanceId()))
                 .or(() -> named("RackId", request.rackId()))
                 .or(() -> request.memberEpoch() == HeldTasks.JOINING ? checkJoin(request) : checkLater(request))
+                .or(() -> topology.flatMap(TopologyRules::check))
                 .or(() -> require(
-                        areDistinct(request.taskOffsets()) && areDistinct(request.taskEndOffsets()),
+                        request.memberEpoch() < 0
+                                || (areDistinct(request.taskOffsets()) && areDistinct(request.taskEndOffsets())),
                         "A list of task offsets may name each task only once."));
     }
 
@@ -64,7 +66,8 @@ public final class HeartbeatRules {
                 && tasks.stream().allMatch(each -> each.subtopologyId().length() <= TopologyRules.ID_LENGTH_MAX);
     }
 
-    private static Stream<List<TaskIds>> taskLists(StreamsGroupHeartbeatRequest request) {
+    /** The active, standby and warm-up tasks. Each list may be null. */
+    static Stream<List<TaskIds>> taskLists(StreamsGroupHeartbeatRequest request) {
         return Stream.of(request.activeTasks(), request.standbyTasks(), request.warmupTasks());
     }
 

@@ -61,6 +61,22 @@ final class MemberUpdate {
         if (situation.plan() instanceof TopicPlan.Unsound unsound) {
             return Optional.of(new Refusal(ErrorCode.STREAMS_INVALID_TOPOLOGY, unsound.reason()));
         }
+        return unknownSubtopology().or(this::unknownTask);
+    }
+
+    private Optional<Refusal> unknownSubtopology() {
+        return HeartbeatRules.taskLists(heartbeat.request())
+                .filter(tasks -> tasks != null && situation.isReady())
+                .flatMap(List::stream)
+                .map(StreamsGroupHeartbeatRequest.TaskIds::subtopologyId)
+                .filter(id -> !situation.topology().hasSubtopology(id))
+                .findFirst()
+                .map(id -> new Refusal(
+                        ErrorCode.INVALID_REQUEST,
+                        "The member names the subtopology " + id + ", which the topology lacks."));
+    }
+
+    private Optional<Refusal> unknownTask() {
         return reported.orElse(Tasks.NONE).roles().keySet().stream()
                 .filter(task -> situation.isReady() && !situation.plan().has(task))
                 .filter(task -> !before.held().assigned().has(task)
@@ -123,7 +139,7 @@ final class MemberUpdate {
             draft.happens(new StreamsEvent.Planned(groupId, situation.topicsHash(), situation.plan()));
         }
         // A static member may come back from another host without a rebalance.
-        boolean isSameMember = profile.instanceId().isPresent()
+        boolean isSameMember = heartbeat.request().instanceId() != null
                 ? profile.placement().equals(before.profile().placement())
                 : profile.equals(before.profile());
         GroupBasis basis = situation.basis();

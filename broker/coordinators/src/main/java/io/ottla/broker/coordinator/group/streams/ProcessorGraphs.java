@@ -18,6 +18,7 @@ import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionNod
 import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionSubtopology;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -97,14 +98,19 @@ public record ProcessorGraphs(StreamsGroups groups, Surroundings surroundings) {
                         .toList());
     }
 
+    /** Keeps the fields that this type of node has. */
     private static TopologyDescriptionNode node(
             StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescriptionNode sent) {
         return new TopologyDescriptionNode()
                 .name(sent.name())
                 .nodeType(sent.nodeType())
-                .sourceTopics(sent.sourceTopics())
-                .sinkTopic(sent.sinkTopic())
-                .stores(sent.stores())
-                .successors(sent.successors());
+                .sourceTopics(sent.nodeType() == SOURCE ? distinct(sent.sourceTopics()) : List.of())
+                .sinkTopic(sent.nodeType() == SINK ? sent.sinkTopic() : null)
+                .stores(sent.nodeType() == PROCESSOR ? distinct(sent.stores()) : List.of())
+                .successors(distinct(sent.successors()));
+    }
+
+    private static List<String> distinct(List<String> names) {
+        return names.stream().distinct().toList();
     }
 }

@@ -114,6 +114,10 @@ public final class Topology {
         return Collections.unmodifiableSortedSet(neededTopics);
     }
 
+    public boolean hasSubtopology(String id) {
+        return subtopologies.containsKey(id);
+    }
+
     public boolean reads(String topic) {
         return readers.containsKey(topic);
     }

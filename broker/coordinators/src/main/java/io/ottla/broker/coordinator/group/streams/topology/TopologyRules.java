@@ -31,7 +31,15 @@ public final class TopologyRules {
                                 .map(TopicInfo::name)));
     }
 
-    /** Returns the reason to refuse the topology; empty if there is none. */
+    /** Returns the reason to refuse the name of a topic; empty if there is none. */
+    public static Optional<Refusal> checkNames(StreamsGroupHeartbeatRequest.Topology topology) {
+        return topicsOf(topology)
+                .map(TopologyRules::checkName)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Returns any other reason to refuse the topology; empty if there is none. */
     public static Optional<Refusal> check(StreamsGroupHeartbeatRequest.Topology topology) {
         List<Subtopology> all = topology.subtopologies();
         if (all.stream().anyMatch(each -> !each.sourceTopicRegex().isEmpty())) {
@@ -50,9 +58,8 @@ public final class TopologyRules {
         if (all.stream().map(Subtopology::subtopologyId).distinct().count() < all.size()) {
             return invalid("Each subtopology needs an id of its own.");
         }
-        return Stream.concat(
-                        topicsOf(topology).map(TopologyRules::checkName),
-                        all.stream().map(TopologyRules::checkSubtopology))
+        return all.stream()
+                .map(TopologyRules::checkSubtopology)
                 .flatMap(Optional::stream)
                 .findFirst();
     }
