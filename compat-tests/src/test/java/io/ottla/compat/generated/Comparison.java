@@ -98,7 +98,7 @@ final class Comparison implements AutoCloseable {
 
     Outcome run(Sequence sequence, Pace pace) {
         runs++;
-        Both<Run> run = new Both<>(begin(sides.kafka(), sequence), begin(sides.ottla(), sequence));
+        Both<Run> run = new Both<>(begin(sides.kafka(), sequence, pace), begin(sides.ottla(), sequence, pace));
         List<Sent> waiting = new ArrayList<>();
         try {
             return compareSteps(sequence.steps(), run, waiting, pace);
@@ -110,9 +110,11 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    private Run begin(Side side, Sequence sequence) {
+    private Run begin(Side side, Sequence sequence, Pace pace) {
         boolean comparesPlacement = sequence.isPlaced() || side.cluster().layout() == Layout.COMBINED;
-        return new Run(side.cluster(), side.settling(), new Symbols(runs, side.symbols()), comparesPlacement);
+        Symbols symbols = new Symbols(runs, side.symbols());
+        symbols.keep("moment", Json.of(pace.waitingAfter.toMillis() / 2));
+        return new Run(side.cluster(), side.settling(), symbols, comparesPlacement);
     }
 
     private static Side cleanUp(Side side, Sequence sequence) {

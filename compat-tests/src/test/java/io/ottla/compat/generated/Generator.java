@@ -50,14 +50,14 @@ final class Generator {
             boolean isInOrder = dice.percent(60);
             JsonNode written =
                     isInOrder ? story.steps().get(next++ % story.steps().size()) : dice.oneOf(story.steps());
-            steps.add(Guards.applyTo(varied(written, dice.percent(isInOrder ? 20 : 80))));
+            steps.add(Guards.applyTo(varied(chosen(written), dice.percent(isInOrder ? 20 : 80))));
         }
         story.effects().forEach(written -> steps.add(Step.of(chosen(written))));
         return new Sequence(steps, story.isPlaced());
     }
 
     private Step varied(JsonNode written, boolean isOdd) {
-        Step plain = Step.of(chosen(written));
+        Step plain = Step.of(written);
         ApiKeys api = plain.api();
         short version = written.has("version") || dice.percent(50)
                 ? plain.version()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -35,6 +36,9 @@ final class Settling {
             until(
                     "the markers",
                     () -> cluster.call(unfinished).get("transaction_states").isEmpty());
+        } else if (step.api() == ApiKeys.SHARE_GROUP_HEARTBEAT
+                && response.path("member_epoch").asInt() > 0) {
+            awaitShareStates(symbols.text(step.body().path("groupId").asText()));
         } else if (mayChangeMetadata(step, response)) {
             awaitMetadata(step.sender() == Sender.OTHER_BROKER ? Sender.OTHER_BROKER : Sender.ADMIN);
             if (step.api() == ApiKeys.ALTER_PARTITION_REASSIGNMENTS) {
@@ -52,6 +56,27 @@ final class Settling {
                 }
             }
         }
+    }
+
+    /** Waits until a share group has a state for each partition to which a member subscribes. */
+    private void awaitShareStates(String groupId) {
+        Set<JsonNode> subscribed = cluster
+                .call(Step.of("{ShareGroupDescribe: {groupIds: [%s]}}", groupId))
+                .findValues("subscribed_topic_names")
+                .stream()
+                .flatMap(JsonNode::valueStream)
+                .collect(Collectors.toSet());
+        Step offsets = Step.of("{DescribeShareGroupOffsets: {groups: [{groupId: %s, topics: null}]}}", groupId);
+        long partitions = partitionCount(cluster.call(Step.of("{Metadata: {topics: null}}")), "name", subscribed);
+        until("the share states", () -> partitionCount(cluster.call(offsets), "topic_name", subscribed) == partitions);
+    }
+
+    private static long partitionCount(JsonNode response, String nameField, Set<JsonNode> names) {
+        return response.findPath("topics")
+                .valueStream()
+                .filter(topic -> names.contains(topic.get(nameField)))
+                .mapToLong(topic -> topic.get("partitions").size())
+                .sum();
     }
 
     private static boolean mayChangeMetadata(Step step, JsonNode response) {

@@ -18,6 +18,7 @@ import org.apache.kafka.common.Uuid;
  *   <li>{@code $topic.id} is the id of the topic {@code $topic}.
  *   <li>Any other symbol is a name that only this run uses: in run 17, {@code $topic/8} becomes {@code topic-r17r/8}. In a
  *       field for a number it is -1, and in a field for an id it is an id that nothing has.
+ *   <li>{@code $moment} is the number of milliseconds for which a request may wait, without counting as waiting.
  *   <li>{@code $long300} stands for 300 letters.
  * </ul>
  */
