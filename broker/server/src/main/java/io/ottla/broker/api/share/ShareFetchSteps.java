@@ -142,6 +142,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         return session.count(id -> topics.partition(id.topicId(), id.partition()) == null);
     }
 
+    /** Adds and forgets partitions. As in Kafka, the first request of a session forgets none. */
     private void update(ShareSession session) {
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             for (ShareFetchRequest.FetchPartition partition : topic.partitions()) {
@@ -150,6 +151,9 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
                     added.add(id);
                 }
             }
+        }
+        if (call.epoch() == ShareSession.FIRST_EPOCH) {
+            return;
         }
         for (ShareFetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
             topic.partitions().forEach(partition -> session.forget(new ReplicaId(topic.topicId(), partition)));
