@@ -132,7 +132,7 @@ final class Fetch {
             String topic = asked.topicName();
             int partition = asked.target().partition();
             if (topic == null) {
-                unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_ID));
+                unknown.add(FetchedRecords.failed(asked.target(), terms.errorOfUnknownId()));
             } else if (!topic.equals(allowed) && !terms.mayRead(topic)) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             } else if (!view.has(topic, partition)) {

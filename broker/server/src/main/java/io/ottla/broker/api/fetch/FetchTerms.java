@@ -7,6 +7,7 @@ import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ErrorCode;
 
 /**
  * The limits and options of a fetch, which apply to all its partitions.
@@ -45,6 +46,13 @@ record FetchTerms(
                 && !partition.leadership().leads()
                 && partition.leadership().leaderId() == follower.brokerId()
                 && partition.leadership().epoch() == asked.currentLeaderEpoch();
+    }
+
+    /** A client that poses as a follower does not learn which topic ids exist. */
+    ErrorCode errorOfUnknownId() {
+        return fromFollower() && !access.may(Operation.CLUSTER_ACTION)
+                ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                : ErrorCode.UNKNOWN_TOPIC_ID;
     }
 
     /** Tells if the client may read a topic. A replica needs a right to the cluster instead. */
