@@ -25,6 +25,8 @@ final class AppendRules {
     /** From this transaction version on, the end of each transaction raises the producer's epoch (KIP-890). */
     private static final short EPOCH_BUMP_TRANSACTIONS = 2;
 
+    private static final int NO_COORDINATOR_EPOCH = -1;
+
     private AppendRules() {}
 
     /** Refuses an epoch that is lower than the latest. That of an unknown producer is -1. */
@@ -67,13 +69,13 @@ final class AppendRules {
     /** Refuses a marker from a coordinator that has been replaced. */
     static AppendVerdict.Rejected coordinatorEpoch(
             ProducerState known, ProducerAppend.Marker marker, TopicPartition partition) {
-        if (known != null && known.coordinatorEpoch() > marker.coordinatorEpoch()) {
+        int latest = known == null ? NO_COORDINATOR_EPOCH : known.coordinatorEpoch();
+        if (latest > marker.coordinatorEpoch()) {
             return reject(
                     ErrorCode.TRANSACTION_COORDINATOR_FENCED,
                     marker,
                     partition,
-                    "the coordinator's epoch is " + marker.coordinatorEpoch() + ", but the latest one is "
-                            + known.coordinatorEpoch());
+                    "the coordinator's epoch is " + marker.coordinatorEpoch() + ", but the latest one is " + latest);
         }
         return null;
     }
