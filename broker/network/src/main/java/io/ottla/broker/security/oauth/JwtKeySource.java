@@ -1,6 +1,7 @@
 package io.ottla.broker.security.oauth;
 
 import io.ottla.storage.json.Json.InvalidJsonException;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -14,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches an issuer's public keys: at the start, from time to time, and for a token whose key is unknown. Any thread
- * may ask for the keys.
+ * Fetches an issuer's public keys: at the start, from time to time, for a token whose key is unknown, and when their
+ * file has changed. Any thread may ask for the keys.
  */
 final class JwtKeySource {
     private static final Logger LOG = LoggerFactory.getLogger(JwtKeySource.class);
@@ -38,6 +39,9 @@ final class JwtKeySource {
 
     /** The end of the last attempt. */
     private volatile long triedNs;
+
+    /** What {@link #fileTimeMs} returned just before the last attempt. */
+    private volatile long triedFileTimeMs;
 
     /** @param limitMs the time limit for a fetch */
     JwtKeySource(URI address, IssuerTls tls, long pauseMs, int limitMs) {
@@ -75,9 +79,18 @@ final class JwtKeySource {
                 });
     }
 
-    /** The keys that are known now. */
+    /** The keys that are known now. A changed file is read first, so that a removed key is not trusted any longer. */
     JwtKeys keys() {
+        // An attempt that another thread has begun may have missed the change.
+        while (fileTimeMs() != triedFileTimeMs) {
+            attempt.run(this::fetchAndNoteTimes);
+        }
         return keys;
+    }
+
+    /** When the file with the keys was last changed; 0 if it is missing, or if the keys come from a server. */
+    private long fileTimeMs() {
+        return address.getScheme().equals("file") ? new File(address.getPath()).lastModified() : 0;
     }
 
     /**
@@ -87,11 +100,17 @@ final class JwtKeySource {
     JwtKeys newerThan(JwtKeys known) {
         attempt.run(() -> {
             if (keys == known && System.nanoTime() - triedNs >= pauseNs) {
-                fetch();
-                triedNs = System.nanoTime();
+                fetchAndNoteTimes();
             }
         });
         return keys;
+    }
+
+    private void fetchAndNoteTimes() {
+        long fileTimeMs = fileTimeMs();
+        fetch();
+        triedFileTimeMs = fileTimeMs;
+        triedNs = System.nanoTime();
     }
 
     private void fetch() {
