@@ -40,8 +40,12 @@ class ShareSessionsTest extends OnQueueBroker {
         assertThat(worker.errorOf(worker.acknowledgement(0, 0, ACCEPT).setShareSessionEpoch(2)))
                 .isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
         assertThat(worker.errorOf(worker.fetch().setGroupId(null))).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(worker.errorOf(worker.acknowledgement(0, 0, ACCEPT).setGroupId(null)))
+                .isEqualTo(Errors.INVALID_REQUEST);
         for (String memberId : Arrays.asList(null, "", "m".repeat(37))) {
             assertThat(worker.errorOf(worker.fetch().setMemberId(memberId))).isEqualTo(Errors.INVALID_REQUEST);
+            assertThat(worker.errorOf(worker.acknowledgement(0, 0, ACCEPT).setMemberId(memberId)))
+                    .isEqualTo(Errors.INVALID_REQUEST);
         }
         assertThat(worker.errorOf(worker.fetch())).isEqualTo(Errors.NONE);
     }

@@ -164,6 +164,7 @@ class FindCoordinatorHandlerTest {
         "5, 2, group:AAAAAAAAAAcAAAAAAAAABw:0",
         "6, 2, :AAAAAAAAAAcAAAAAAAAABw:0",
         "6, 2, group:AAAAAAAAAAcAAAAAAAAABw:",
+        "6, 2, group:AAAAAAAAAAcAAAAAAAAABw:first",
         "6, 2, group:topic:0",
         "6, 2, group:0",
         "6, 2, ''",
