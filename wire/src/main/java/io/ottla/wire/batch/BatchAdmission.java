@@ -241,7 +241,7 @@ public final class BatchAdmission {
 
     /**
      * Rebuilds the batch with consecutive offsets, regular fields and the wanted compression. Kafka rebuilds a batch only
-     * for another compression, so only then do its stricter rules for producers and timestamps apply.
+     * for another compression, so only then do its stricter rules for producers, timestamps and header names apply.
      */
     private static Admission repack(
             RecordBatch batch, BatchRules.Packing packing, BatchRules rules, RecordInspection inspection) {
@@ -257,8 +257,9 @@ public final class BatchAdmission {
             return refuse(UNKNOWN_SERVER_ERROR, "the batch's producer lacks its id, its epoch or its sequence");
         }
         int sizeInBytes = RecordBatch.HEADER_SIZE + unpackedBytes;
-        BatchBuilder builder =
-                isConverted ? builderForProducerOf(batch, sizeInBytes) : BatchBuilder.inPlaceOf(batch, sizeInBytes);
+        BatchBuilder builder = isConverted
+                ? builderForProducerOf(batch, sizeInBytes)
+                : BatchBuilder.inPlaceOf(batch, sizeInBytes).copyHeaders();
         builder.compression(packing.compression(), packing.level());
         try (RecordReader records = RecordReader.open(batch, rules.unpacking().bytesMax())) {
             while (records.hasNext()) {

@@ -162,7 +162,7 @@ public final class BatchBuilder {
     }
 
     /**
-     * Copies the headers of records that were read from a batch byte for byte. Otherwise, their names are encoded anew
+     * Keeps the bytes of the header names of records that were read from a batch. Otherwise, names are encoded anew
      * as Kafka does it, which changes a name that is not UTF-8.
      */
     public BatchBuilder copyHeaders() {
@@ -296,14 +296,14 @@ public final class BatchBuilder {
     private void encode(BatchRecord record) {
         int offsetDelta = (int) (record.offset() - baseOffset);
         long timestampDelta = record.timestamp() - baseTimestamp;
-        ByteBuffer copied = copiesHeaders && record.headers() instanceof PackedHeaders read ? read.bytes() : null;
+        PackedHeaders copied = copiesHeaders && record.headers() instanceof PackedHeaders read ? read : null;
         int size = 1
                 + Varint.sizeOfLong(timestampDelta)
                 + Varint.sizeOf(offsetDelta)
                 + sizeOf(record.key())
                 + sizeOf(record.value())
                 + Varint.sizeOf(record.headers().size())
-                + (copied == null ? sizeOf(record.headers()) : copied.remaining());
+                + (copied == null ? sizeOf(record.headers()) : copied.sumOfParts(BatchBuilder::sizeOf));
         unpacked.putVarint(size);
         unpacked.write(0);
         unpacked.putVarlong(timestampDelta);
@@ -312,7 +312,7 @@ public final class BatchBuilder {
         put(record.value());
         unpacked.putVarint(record.headers().size());
         if (copied != null) {
-            unpacked.put(copied);
+            copied.forEachPart(this::put);
             return;
         }
         for (RecordHeader header : record.headers()) {

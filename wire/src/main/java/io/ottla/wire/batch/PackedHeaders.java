@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * The headers of a record, decoded on each access to save memory. An empty header takes 2 bytes in the record, but
@@ -63,14 +65,23 @@ final class PackedHeaders extends AbstractList<RecordHeader> {
         };
     }
 
-    /** The headers as they are stored, without their count. */
-    ByteBuffer bytes() {
+    /** Passes on the name and then the value of each header, without decoding them. A value may be null. */
+    void forEachPart(Consumer<ByteBuffer> action) {
         ByteBuffer in = bytes.duplicate();
         // A name is stored like a value.
         for (long part = 0; part < 2L * count; part++) {
-            value(in);
+            action.accept(value(in));
         }
-        return in.flip().position(bytes.position());
+    }
+
+    /** The sum of {@code sizeOf} for the parts that {@link #forEachPart} passes on. */
+    int sumOfParts(ToIntFunction<ByteBuffer> sizeOf) {
+        ByteBuffer in = bytes.duplicate();
+        int sum = 0;
+        for (long part = 0; part < 2L * count; part++) {
+            sum += sizeOf.applyAsInt(value(in));
+        }
+        return sum;
     }
 
     private static ByteBuffer value(ByteBuffer in) {

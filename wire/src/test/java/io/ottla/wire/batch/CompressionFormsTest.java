@@ -117,6 +117,19 @@ class CompressionFormsTest {
                                 .isEqualTo(RecordBatch.at(sound(compression), 0).records()));
     }
 
+    @Test
+    void aRebuildKeepsAHeaderNameThatIsNotUtf8() {
+        // One record without key and value. Its header has the name FF, and the size -2 for null.
+        Form irregular = form("null header", Compression.NONE, hex("1200000001010202ff03"));
+
+        assertThat(irregular.decide(RULES))
+                .isInstanceOfSatisfying(
+                        Admission.Admitted.class,
+                        admitted -> assertThat(
+                                        ReferenceBatches.bytes(admitted.batch().records()))
+                                .isEqualTo(hex("1200000001010202ff01")));
+    }
+
     /** A batch on the heap is read as a stream, like one that is too large for an {@link UnpackSpace}. */
     @ParameterizedTest
     @EnumSource
