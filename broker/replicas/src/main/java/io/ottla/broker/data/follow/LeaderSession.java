@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.follow.lane.OrderedTopics;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
@@ -92,14 +93,12 @@ final class LeaderSession {
     }
 
     private List<FetchTopic> changedTopics() {
-        Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
+        OrderedTopics named = new OrderedTopics();
         for (ReplicaId replica : changed) {
             known.add(replica);
-            topics.computeIfAbsent(replica.topicId(), topic -> new FetchTopic().topicId(topic))
-                    .partitions()
-                    .add(ask(wanted.get(replica)).partition(replica.partition()));
+            named.add(replica.topicId(), ask(wanted.get(replica)).partition(replica.partition()));
         }
-        return new ArrayList<>(topics.values());
+        return named.topics();
     }
 
     /** A follower that names its high watermark hears of each commit at once (KIP-1166). Only consumers need that. */

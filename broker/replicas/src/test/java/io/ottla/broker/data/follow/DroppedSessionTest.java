@@ -116,6 +116,24 @@ class DroppedSessionTest {
     }
 
     @Test
+    void withoutASessionABusyPartitionDoesNotKeepThePlaceOfItsIdleSibling() {
+        Uuid pair = broker.createTopic("pair", 2);
+        Uuid other = broker.createTopic("other", 1);
+        broker.elect(pair, 0, LEADER);
+        broker.elect(pair, 1, LEADER);
+        broker.elect(other, 0, LEADER);
+        leader.answer(topic, new PartitionData());
+        broker.settle();
+
+        leader.answer(pair, ScriptedLeader.records(0, 1, "a").partitionIndex(1));
+        broker.settle();
+
+        var last = leader.fetches.getFirst().topics().getLast();
+        assertThat(last.topicId()).isEqualTo(pair);
+        assertThat(last.partitions().getLast().partition()).isOne();
+    }
+
+    @Test
     void anAnswerThatCannotBeProcessedIsFollowedByANewSession() {
         leader.sessionId = 7;
         leader.answer(null);

@@ -218,15 +218,13 @@ final class MergedSession {
     }
 
     private void addChanges(FetchRequest request) {
-        Map<Uuid, FetchTopic> named = new LinkedHashMap<>();
+        OrderedTopics named = new OrderedTopics();
         Map<Uuid, ForgottenTopic> forgotten = new LinkedHashMap<>();
         changed.forEach((replica, member) -> {
             FetchPartition position = member.state == State.SENT ? member.wanted.get(replica) : null;
             if (position != null) {
                 known.put(replica, member);
-                named.computeIfAbsent(replica.topicId(), topic -> new FetchTopic().topicId(topic))
-                        .partitions()
-                        .add(position);
+                named.add(replica.topicId(), position);
             } else if (known.remove(replica) != null) {
                 forgotten
                         .computeIfAbsent(replica.topicId(), topic -> new ForgottenTopic().topicId(topic))
@@ -235,7 +233,7 @@ final class MergedSession {
             }
         });
         changed.clear();
-        request.topics(new ArrayList<>(named.values())).forgottenTopicsData(new ArrayList<>(forgotten.values()));
+        request.topics(named.topics()).forgottenTopicsData(new ArrayList<>(forgotten.values()));
     }
 
     /** Splits an answer without an error of the session. The fetches of the shards without a part stay open. */

@@ -153,6 +153,21 @@ class LanesTest {
         assertThat(firsts).containsExactlyInAnyOrder(0, 1, 2, 3);
     }
 
+    @Test
+    void aRequestKeepsTheShardsOrderOfPartitions() {
+        Uuid other = new Uuid(2, 2);
+        List<FetchTopic> asked = List.of(topicWith(TOPIC, 0), topicWith(other, 0), topicWith(TOPIC, 1));
+        MergedSession session = new MergedSession();
+
+        session.add(0, new FetchRequest().topics(asked), 0);
+
+        assertThat(session.next(0).topics()).extracting(FetchTopic::topicId).containsExactly(TOPIC, other, TOPIC);
+    }
+
+    private static FetchTopic topicWith(Uuid id, int partition) {
+        return new FetchTopic().topicId(id).partitions(List.of(new FetchPartition().partition(partition)));
+    }
+
     /** The shard that comes first gets the records, and so is the last to fetch again. */
     @Test
     void withoutASessionTheShardWithRecordsDoesNotStayFirst() {
