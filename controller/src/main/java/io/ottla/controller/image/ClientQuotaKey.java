@@ -51,6 +51,15 @@ public enum ClientQuotaKey {
         return text;
     }
 
+    /** The highest limit that the key allows. */
+    public double limitMax() {
+        return switch (values) {
+            case ANY -> Double.MAX_VALUE;
+            case WHOLE_INT -> Integer.MAX_VALUE;
+            case WHOLE_LONG -> (double) Long.MAX_VALUE;
+        };
+    }
+
     /** Checks {@code limit}. Returns Kafka's error message; empty when the key allows the limit. */
     public Optional<String> refusalOf(double limit) {
         if (!Double.isFinite(limit)) {
@@ -61,13 +70,13 @@ public enum ClientQuotaKey {
         }
         return switch (values) {
             case ANY -> Optional.empty();
-            case WHOLE_INT -> refusalOfWhole(limit, Integer.MAX_VALUE, "an INT");
-            case WHOLE_LONG -> refusalOfWhole(limit, Long.MAX_VALUE, "a LONG");
+            case WHOLE_INT -> refusalOfWhole(limit, "an INT");
+            case WHOLE_LONG -> refusalOfWhole(limit, "a LONG");
         };
     }
 
-    private Optional<String> refusalOfWhole(double limit, double max, String type) {
-        if (limit > max) {
+    private Optional<String> refusalOfWhole(double limit, String type) {
+        if (limit > limitMax()) {
             return Optional.of("Proposed value for " + text + " is too large for " + type + ".");
         }
         return limit % 1.0 > WHOLE_TOLERANCE ? Optional.of(text + " cannot be a fractional value.") : Optional.empty();

@@ -3,14 +3,21 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.backup.format.Label;
+import io.ottla.broker.backup.format.Point;
+import io.ottla.broker.backup.format.SavedAccess;
 import io.ottla.broker.peer.client.BackupMark;
+import io.ottla.broker.peer.client.Quotas;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.Checkout;
 import io.ottla.testkit.Guarantee;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -95,6 +102,37 @@ class StoredBackupTest {
     void aFreshBackupIsRestored(@TempDir Path folder) throws Exception {
         main(new String[] {folder.toString()});
         restoreFrom(folder);
+    }
+
+    /** Older clusters have stored such quotas, which free a client from the default quota. */
+    @Test
+    void aQuotaWithoutALimitIsRestoredAsTheHighest(@TempDir Path folder) throws Exception {
+        try (BackupSite backup = new BackupSite(folder, Map.of())) {
+            backup.site.create("orders", Map.of());
+            backup.succeed("create");
+        }
+        var limits = Map.of("request_percentage", Double.POSITIVE_INFINITY, "producer_byte_rate", Double.NaN);
+        putQuotaIntoPoint(folder, new Quotas.Change(Quotas.ofUser("alice"), limits, Set.of()));
+
+        try (BackupSite backup = new BackupSite(folder, Map.of())) {
+            backup.succeed("restore", "--quotas");
+
+            var highest = Map.of("request_percentage", Double.MAX_VALUE, "producer_byte_rate", (double) Long.MAX_VALUE);
+            var all = ClientQuotaFilter.all();
+            Await.until(() ->
+                    backup.site.admin.describeClientQuotas(all).entities().get().equals(Map.of(ALICE, highest)));
+        }
+    }
+
+    private static void putQuotaIntoPoint(Path folder, Quotas.Change quota) throws IOException {
+        try (var points = Files.list(folder.resolve("points"))) {
+            Path file = points.findFirst().orElseThrow();
+            Point old = Point.parse(Files.readAllBytes(file));
+            var access = new SavedAccess(old.access().acls(), Optional.of(List.of(quota)));
+            var changed =
+                    new Point(old.outline(), old.nextCopy(), old.repackedMs(), access, old.topics(), old.groups());
+            Files.write(file, changed.toBytes());
+        }
     }
 
     @Test

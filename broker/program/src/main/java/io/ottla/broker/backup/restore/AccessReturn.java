@@ -14,14 +14,17 @@ import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Adds the saved ACLs and quotas, if the user has asked for them. It removes and replaces none. */
@@ -143,9 +146,22 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         var present = LastingException.check("read the quotas", Quotas.all(brokers));
         List<Quotas.Change> lacking = quotas.stream()
                 .filter(quota -> !present.containsKey(quota.entity()))
+                .map(AccessReturn::withFiniteLimits)
                 .toList();
         for (Reply<Void> reply : Quotas.change(brokers, lacking, validateOnly).values()) {
             LastingException.check("set quotas", reply);
         }
+    }
+
+    /**
+     * Older clusters have stored infinity and NaN, which are refused now. They become the highest limit, since the
+     * client would get the default quota without any.
+     */
+    private static Quotas.Change withFiniteLimits(Quotas.Change quota) {
+        Map<String, Double> limits = new TreeMap<>(quota.limits());
+        for (ClientQuotaKey key : ClientQuotaKey.values()) {
+            limits.computeIfPresent(key.text(), (name, limit) -> Double.isFinite(limit) ? limit : key.limitMax());
+        }
+        return new Quotas.Change(quota.entity(), limits, quota.removedKeys());
     }
 }
