@@ -10,8 +10,10 @@ import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Controller command: deletes topics by name or id. Some topics can fail while others are deleted. Readers of the
@@ -90,11 +92,14 @@ public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteT
     }
 
     private boolean leavesOrdinaryTopics(ClusterImage image) {
-        Set<Target> named = Set.copyOf(topics);
+        Set<Uuid> named = topics.stream()
+                .map(target -> find(target, image))
+                .filter(Objects::nonNull)
+                .map(TopicImage::id)
+                .collect(Collectors.toSet());
         return image.topics().all().stream()
                 .filter(topic -> !TopicNames.isInternal(topic.name()))
-                .anyMatch(topic -> protectionOf(topic, image).orElse(false)
-                        || !(named.contains(new ByName(topic.name())) || named.contains(new ById(topic.id()))));
+                .anyMatch(topic -> protectionOf(topic, image).orElse(false) || !named.contains(topic.id()));
     }
 
     private static ApiError refusalOf(TopicImage topic) {

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists the groups that a ListGroups request asks for, page by page. */
 public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessage, ListedGroup> {
+    // Sorted sets, since an immutable set takes quadratic time for a client's entries with equal hashes.
     private final Set<String> states;
     private final Set<String> types;
     private final Predicate<String> isVisible;
@@ -26,7 +28,7 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
         this.states = states(request.statesFilter());
         this.types = request.typesFilter().stream()
                 .map(type -> type.toLowerCase(Locale.ROOT))
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         this.isVisible = isVisible;
     }
 
@@ -74,6 +76,6 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
                 .map(entry -> entry.toLowerCase(Locale.ROOT).trim())
                 // Kafka knows the state NotReady of streams groups under this name in filters.
                 .map(entry -> entry.equals("not_ready") ? "notready" : entry)
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

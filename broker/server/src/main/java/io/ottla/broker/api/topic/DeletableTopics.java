@@ -4,9 +4,6 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.controller.decide.DeleteTopics.ById;
-import io.ottla.controller.decide.DeleteTopics.ByName;
-import io.ottla.controller.decide.DeleteTopics.Target;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ErrorCode;
@@ -17,7 +14,6 @@ import io.ottla.wire.message.DeleteTopicsResponse;
 import io.ottla.wire.message.DeleteTopicsResponse.DeletableTopicResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Splits a request's topics into those that the client may delete and those that it may not. */
 record DeletableTopics(Access access, TopicsImage topics) {
@@ -25,10 +21,10 @@ record DeletableTopics(Access access, TopicsImage topics) {
     Permit<DeleteTopicsRequest, DeleteTopicsResponse> permit(DeleteTopicsRequest request) {
         List<DeletableTopicResult> refused = new ArrayList<>();
         // An invalid entry, such as a repeated name, passes here. The handler refuses it for every client alike.
-        Set<Target> valid = Set.copyOf(DeleteTopicsHandler.Targets.of(request).valid());
+        DeleteTopicsHandler.Targets targets = DeleteTopicsHandler.Targets.of(request);
         List<String> names = new ArrayList<>();
         for (String name : request.topicNames()) {
-            ErrorCode error = valid.contains(new ByName(name)) ? errorOf(name) : ErrorCode.NONE;
+            ErrorCode error = targets.isValid(name) ? errorOf(name) : ErrorCode.NONE;
             if (error == ErrorCode.NONE) {
                 names.add(name);
             } else {
@@ -38,10 +34,7 @@ record DeletableTopics(Access access, TopicsImage topics) {
         List<DeleteTopicState> states = new ArrayList<>();
         for (DeleteTopicState topic : request.topics()) {
             String name = nameOf(topic);
-            boolean isValid = topic.name() == null
-                    ? valid.contains(new ById(topic.topicId()))
-                    : topic.topicId().equals(Uuid.ZERO) && valid.contains(new ByName(name));
-            ErrorCode error = isValid && name != null ? errorOf(name) : ErrorCode.NONE;
+            ErrorCode error = targets.isValid(topic) && name != null ? errorOf(name) : ErrorCode.NONE;
             if (error == ErrorCode.NONE) {
                 states.add(topic);
             } else {

@@ -125,10 +125,9 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     /**
      * The topics that a request names.
      *
-     * @param valid each topic that is named once, by its name or its id
      * @param refused the errors, for example for a topic that is named twice
      */
-    record Targets(List<Target> valid, List<Outcome> refused) {
+    record Targets(DuplicateNames<String> names, DuplicateNames<Uuid> ids, List<Outcome> refused) {
 
         static Targets of(DeleteTopicsRequest request) {
             List<Outcome> refused = new ArrayList<>();
@@ -150,10 +149,26 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             }
             names.repeated().forEach(name -> refused.add(refusal(name, Uuid.ZERO, "Duplicate topic name.")));
             ids.repeated().forEach(id -> refused.add(refusal(null, id, "Duplicate topic id.")));
+            return new Targets(names, ids, refused);
+        }
+
+        /** Each topic that is named once, by its name or its id. */
+        List<Target> valid() {
             List<Target> valid = new ArrayList<>();
             ids.once().forEach(id -> valid.add(new ById(id)));
             names.once().forEach(name -> valid.add(new ByName(name)));
-            return new Targets(valid, refused);
+            return valid;
+        }
+
+        /** Tells if an entry of the request's list of names is among the {@link #valid} ones. */
+        boolean isValid(String name) {
+            return !names.isRepeated(name);
+        }
+
+        /** Tells if an entry of the request's list of topics is among the {@link #valid} ones. */
+        boolean isValid(DeleteTopicState topic) {
+            boolean hasId = !topic.topicId().equals(Uuid.ZERO);
+            return topic.name() == null ? hasId && !ids.isRepeated(topic.topicId()) : !hasId && isValid(topic.name());
         }
 
         private static Outcome refusal(String name, Uuid id, String why) {
