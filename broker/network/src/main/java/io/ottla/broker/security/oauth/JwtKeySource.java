@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.net.URLConnection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -90,7 +91,11 @@ final class JwtKeySource {
 
     /** When the file with the keys was last changed; 0 if it is missing, or if the keys come from a server. */
     private long fileTimeMs() {
-        return address.getScheme().equals("file") ? new File(address.getPath()).lastModified() : 0;
+        return isFile() ? new File(address.getPath()).lastModified() : 0;
+    }
+
+    private boolean isFile() {
+        return address.getScheme().equals("file");
     }
 
     /**
@@ -108,22 +113,22 @@ final class JwtKeySource {
 
     private void fetchAndNoteTimes() {
         long fileTimeMs = fileTimeMs();
-        fetch();
+        // A server may be down for a while. But an operator who empties or deletes the file wants to revoke its keys.
+        keys = fetch().orElse(isFile() ? JwtKeys.NONE : keys);
         triedFileTimeMs = fileTimeMs;
         triedNs = System.nanoTime();
     }
 
-    private void fetch() {
+    /** Empty, with a warning, if the address has no usable key. */
+    private Optional<JwtKeys> fetch() {
+        String consequence = isFile() ? "all tokens are refused" : "the keys from before stay in use";
         try {
             JwtKeys fetched = JwtKeys.read(read());
             logLeftOut(fetched);
-            if (fetched.isEmpty()) {
-                LOG.warn(
-                        "The key set at {} has no key for signatures; the keys from before stay in use",
-                        AddressText.withoutLogin(address));
-            } else {
-                keys = fetched;
+            if (!fetched.isEmpty()) {
+                return Optional.of(fetched);
             }
+            LOG.warn("The key set at {} has no key for signatures; {}", AddressText.withoutLogin(address), consequence);
         } catch (IOException | RuntimeException e) {
             // A redirect to a port above 65535 throws an IllegalArgumentException.
             LOG.warn(
@@ -132,10 +137,12 @@ final class JwtKeySource {
                     IssuerTls.distrust(e).orElse(AddressText.withoutLogin(e)));
         } catch (InvalidJsonException e) {
             LOG.warn(
-                    "The response from {} is no key set; the keys from before stay in use. Set"
+                    "The response from {} is no key set; {}. Set"
                             + " sasl.oauthbearer.jwks.endpoint.url to the jwks_uri of the issuer",
-                    AddressText.withoutLogin(address));
+                    AddressText.withoutLogin(address),
+                    consequence);
         }
+        return Optional.empty();
     }
 
     private void logLeftOut(JwtKeys fetched) {

@@ -46,11 +46,18 @@ class KeyFileTest {
     }
 
     @Test
-    void theLastKeysStayInUseWhileTheFileIsMissing() throws Exception {
+    void allTokensAreRefusedWhileTheFileIsMissing() throws Exception {
         Files.delete(file);
-        assertThat(accepts(first, "first")).isTrue();
+        assertThat(accepts(first, "first")).isFalse();
 
-        Files.writeString(file, second.keySet());
+        Files.writeString(file, first.keySet());
+        assertThat(accepts(first, "first")).isTrue();
+    }
+
+    @Test
+    void anEmptyKeySetRevokesAllKeys() throws Exception {
+        Files.writeString(file, "{\"keys\": []}");
+
         assertThat(accepts(first, "first")).isFalse();
     }
 
