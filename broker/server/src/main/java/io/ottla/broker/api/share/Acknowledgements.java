@@ -24,20 +24,21 @@ final class Acknowledgements {
 
     private final ShareCall call;
     private final boolean mayRenew;
+    private final boolean isPartOfFetch;
     private final Map<ReplicaId, List<Acknowledgement>> ranges = new LinkedHashMap<>();
     private final Map<ReplicaId, ApiError> outcomes = new LinkedHashMap<>();
 
-    /** True for a ShareFetch that only fetches. Its partitions get no outcomes. */
-    private boolean isEmpty;
+    /** True if any entry of the request has ranges, even one that a later entry replaces. */
+    private boolean hasRanges;
 
-    private Acknowledgements(ShareCall call, boolean mayRenew, boolean fetches) {
-        this.isEmpty = fetches;
+    private Acknowledgements(ShareCall call, boolean mayRenew, boolean isPartOfFetch) {
         this.call = call;
         this.mayRenew = mayRenew;
+        this.isPartOfFetch = isPartOfFetch;
     }
 
     static Acknowledgements of(ShareCall call, ShareFetchRequest request) {
-        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), true);
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), /* isPartOfFetch= */ true);
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             for (ShareFetchRequest.FetchPartition partition : topic.partitions()) {
                 List<Acknowledgement> ranges = new ArrayList<>();
@@ -51,7 +52,7 @@ final class Acknowledgements {
     }
 
     static Acknowledgements of(ShareCall call, ShareAcknowledgeRequest request) {
-        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), false);
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck(), /* isPartOfFetch= */ false);
         for (ShareAcknowledgeRequest.AcknowledgeTopic topic : request.topics()) {
             for (ShareAcknowledgeRequest.AcknowledgePartition partition : topic.partitions()) {
                 List<Acknowledgement> ranges = new ArrayList<>();
@@ -67,7 +68,7 @@ final class Acknowledgements {
     /** As in Kafka, the last entry of a repeated partition counts. */
     private void put(ReplicaId id, List<Acknowledgement> ofPartition) {
         ranges.put(id, ofPartition);
-        isEmpty &= ofPartition.isEmpty();
+        hasRanges |= !ofPartition.isEmpty();
     }
 
     /** All partitions that the request names. */
@@ -75,8 +76,9 @@ final class Acknowledgements {
         return ranges.keySet();
     }
 
-    boolean isEmpty() {
-        return isEmpty;
+    /** True for a ShareFetch without acknowledgements. Its partitions get no outcomes. */
+    boolean onlyFetches() {
+        return isPartOfFetch && !hasRanges;
     }
 
     /**
@@ -88,7 +90,7 @@ final class Acknowledgements {
             ShardTurn turn,
             Consumer<Map<ReplicaId, ApiError>> then,
             Consumer<Throwable> onFailure) {
-        List<ShareTarget> targets = isEmpty ? List.of() : validTargets();
+        List<ShareTarget> targets = onlyFetches() ? List.of() : validTargets();
         if (targets.isEmpty()) {
             then.accept(outcomes);
         } else {

@@ -75,7 +75,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         lockDurationMs = call.lockDurationMs();
         if (call.epoch() != ShareSession.FIRST_EPOCH) {
             call.resume(session -> run(session, turn), this::refuse);
-        } else if (!acknowledgements.isEmpty()) {
+        } else if (!acknowledgements.onlyFetches()) {
             refuse(ErrorCode.INVALID_REQUEST);
         } else {
             call.sessions()
@@ -125,6 +125,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
                     if (call.isFinal() || request.isRenewAck()) {
                         send(0);
                     } else if (request.maxRecords() <= 0 || maxBytes <= 0) {
+                        // Nothing is fetched, but the response still names the refused partitions.
                         List<ShareTarget> unused = call.targets(session.partitions(), answer::refused);
                         send(0);
                     } else {
