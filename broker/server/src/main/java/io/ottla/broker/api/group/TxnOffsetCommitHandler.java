@@ -112,6 +112,14 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
         partitions.admit(groups.partitionOf(request.groupId()), batch, new GuardedPartitions.Answer() {
             @Override
             public void admitted(long ticket) {
+                // Without verification, no transaction coordinator has seen these values. No marker could end them.
+                if (request.producerId() < 0 || request.producerEpoch() < 0) {
+                    answering.reject(
+                            request.producerId() < 0
+                                    ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
+                                    : ErrorCode.INVALID_PRODUCER_EPOCH);
+                    return;
+                }
                 groups.askInTransaction(
                         context,
                         ofKnown,

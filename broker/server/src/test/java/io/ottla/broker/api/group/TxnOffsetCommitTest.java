@@ -104,6 +104,16 @@ class TxnOffsetCommitTest {
     }
 
     @Test
+    void aCommitOfNoProducerIsRefusedEvenWithoutVerification() {
+        requests.guards.configure(false);
+
+        assertThat(error(OLD_CLIENT, request(0, 7).producerId(-1))).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+        assertThat(error(OLD_CLIENT, request(0, 7).producerEpoch((short) -1)))
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertThat(committed(OLD_CLIENT, 8)).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
     void metricsCountTheOffsetsAndTheirGroups() {
         committed(NEW_CLIENT, 7);
         transactions.end(Transactions.commit(PRODUCER, 1), OFFSETS);
