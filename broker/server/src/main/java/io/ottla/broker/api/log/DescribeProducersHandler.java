@@ -133,7 +133,17 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                 name -> name,
                 wantsClients ? this::watchClients : (partition, name, turn) -> describe(partition, room),
                 DescribeProducersHandler::failed);
-        asked.start(items, answers -> responder.send(response(request, answers)), responder::fail);
+        asked.start(items, answers -> responder.send(withInvalidNames(response(request, answers))), responder::fail);
+    }
+
+    /** Clients retry a topic that is unknown, but not one whose name is invalid. */
+    private static DescribeProducersResponse withInvalidNames(DescribeProducersResponse response) {
+        for (TopicResponse topic : response.topics()) {
+            if (TopicNames.validate(topic.name()).isPresent()) {
+                topic.partitions().forEach(partition -> partition.errorCode(ErrorCode.INVALID_TOPIC_EXCEPTION.code()));
+            }
+        }
+        return response;
     }
 
     private static DescribeProducersResponse response(

@@ -75,6 +75,11 @@ class DescribeProducersTest {
         assertThat(ErrorCode.forCode(describe("nowhere").errorCode())).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
+    @Test
+    void anInvalidNameIsRefusedWithoutAnAuthorizerToo() {
+        assertThat(ErrorCode.forCode(describe("a/b").errorCode())).isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
+    }
+
     private PartitionResponse describe(String topic) {
         DescribeProducersRequest request = new DescribeProducersRequest()
                 .topics(List.of(new TopicRequest().name(topic).partitionIndexes(List.of(0))));
