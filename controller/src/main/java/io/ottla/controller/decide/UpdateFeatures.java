@@ -201,7 +201,8 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
 
     /**
      * Sets {@code min.insync.replicas} for the whole cluster, and removes the values of single brokers. Eligible leader
-     * replicas need the same value on all brokers.
+     * replicas need the same value on all brokers. It comes from this controller's file, and not from a dynamic value of
+     * the broker that happens to share its node.
      */
     private static List<VersionedRecord> minInsyncReplicasForAll(DecisionInput input) {
         List<VersionedRecord> records = new ArrayList<>();
@@ -213,7 +214,7 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
                             ConfigChange.MIN_INSYNC_REPLICAS,
                             Map.of(),
                             input.rules().nodeId(),
-                            image);
+                            ClusterImage.empty(image.clusterId()));
             records.add(Activation.minInsyncReplicas("", value));
         }
         image.configs().byResource().forEach((resource, values) -> {

@@ -50,7 +50,7 @@ public final class FakeConfigRules implements ConfigRules {
         if (topicConfigs.containsKey(key)) {
             return topicConfigs.get(key);
         }
-        String ofCluster = image.configs().ofCluster().get(key);
-        return ofCluster != null ? ofCluster : TOPIC_DEFAULTS.get(key);
+        String ofCluster = image.configs().ofCluster().getOrDefault(key, TOPIC_DEFAULTS.get(key));
+        return image.configs().ofBroker(brokerId).getOrDefault(key, ofCluster);
     }
 }
