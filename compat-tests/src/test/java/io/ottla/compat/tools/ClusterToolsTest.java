@@ -9,10 +9,14 @@ import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RemoveRaftVoterOptions;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InconsistentClusterIdException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +118,18 @@ class ClusterToolsTest extends ToolTest {
             assertThatThrownBy(admin.removeRaftVoter(1, new Uuid(1, 1)).all()::get)
                     .hasCauseInstanceOf(UnsupportedVersionException.class)
                     .hasMessageContaining("voter");
+        }
+    }
+
+    @Test
+    void aRemovalMustNameThisClusterAndAVoter() {
+        try (Admin admin = Clients.admin(target)) {
+            var ofOtherCluster = new RemoveRaftVoterOptions().setClusterId(Optional.of("other"));
+            assertThatThrownBy(admin.removeRaftVoter(1, new Uuid(1, 1), ofOtherCluster)
+                            .all()::get)
+                    .hasCauseInstanceOf(InconsistentClusterIdException.class);
+            assertThatThrownBy(admin.removeRaftVoter(-1, new Uuid(1, 1)).all()::get)
+                    .hasCauseInstanceOf(InvalidRequestException.class);
         }
     }
 

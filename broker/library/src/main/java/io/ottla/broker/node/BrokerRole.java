@@ -188,7 +188,8 @@ final class BrokerRole {
                         ? List.of(giveUp, ofConsoles, mirrors.get().question())
                         : List.of(giveUp, ofConsoles)));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
-        handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
+        handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
+                .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
         if (provision.isPresent()) {
             provision.get().askThrough(handlers.table(Optional.empty()));
         }

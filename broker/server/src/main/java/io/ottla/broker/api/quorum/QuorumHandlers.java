@@ -28,8 +28,11 @@ public final class QuorumHandlers {
     }
 
     /** Refuses the requests that add and remove voters, at a node that no other can join. */
-    public static List<ApiHandler<?, ?>> forLoneVoter() {
-        return LazyHandler.family(() -> LoneVoterHandler.both(), ApiKey.ADD_RAFT_VOTER, ApiKey.REMOVE_RAFT_VOTER);
+    public static List<ApiHandler<?, ?>> forLoneVoter(Controller controller) {
+        return LazyHandler.family(
+                () -> LoneVoterHandler.both(controller.image().clusterId()),
+                ApiKey.ADD_RAFT_VOTER,
+                ApiKey.REMOVE_RAFT_VOTER);
     }
 
     /** The requests that add and remove voters. Brokers and controllers of a cluster offer them. */
