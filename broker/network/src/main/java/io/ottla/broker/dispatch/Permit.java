@@ -36,6 +36,14 @@ public sealed interface Permit<Q, R> {
         return isAllowed ? new Whole<>() : new Refused<>(otherwise);
     }
 
+    /**
+     * Refuses with an error that does not depend on the client's rights, such as that of a feature that is turned off.
+     * Checks the rights only if {@code error} is {@link ErrorCode#NONE}.
+     */
+    static <Q, R> Permit<Q, R> unless(ErrorCode error, Supplier<Permit<Q, R>> rights) {
+        return error == ErrorCode.NONE ? rights.get() : new Refused<>(error);
+    }
+
     /** Needs a right to the cluster. */
     static <Q, R> Permit<Q, R> cluster(RequestContext context, Operation operation) {
         return of(context.access().may(operation), ErrorCode.CLUSTER_AUTHORIZATION_FAILED);

@@ -41,6 +41,11 @@ final class ConsumerGroupDescribeHandler
     @Override
     public Permit<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> permit(
             RequestContext context, ConsumerGroupDescribeRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private Permit<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> byRights(
+            RequestContext context, ConsumerGroupDescribeRequest request) {
         return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
                 .permit(
                         request::groupIds,

@@ -43,6 +43,11 @@ public final class ConsumerGroupHeartbeatHandler
     @Override
     public Permit<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> permit(
             RequestContext context, ConsumerGroupHeartbeatRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> byRights(
+            RequestContext context, ConsumerGroupHeartbeatRequest request) {
         return Permit.<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse>group(
                         context, Operation.READ, request.groupId())
                 .and(() -> Permit.of(

@@ -42,6 +42,11 @@ record AlterShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol protoco
     @Override
     public Permit<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> permit(
             RequestContext context, AlterShareGroupOffsetsRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> byRights(
+            RequestContext context, AlterShareGroupOffsetsRequest request) {
         if (!context.access().may(Operation.READ, ResourceKind.GROUP, request.groupId())) {
             return new Permit.Refused<>(ErrorCode.GROUP_AUTHORIZATION_FAILED);
         }

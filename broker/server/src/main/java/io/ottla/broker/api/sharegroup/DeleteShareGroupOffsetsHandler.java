@@ -39,6 +39,11 @@ record DeleteShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol protoc
     @Override
     public Permit<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> permit(
             RequestContext context, DeleteShareGroupOffsetsRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> byRights(
+            RequestContext context, DeleteShareGroupOffsetsRequest request) {
         if (!context.access().may(Operation.DELETE, ResourceKind.GROUP, request.groupId())) {
             return new Permit.Refused<>(ErrorCode.GROUP_AUTHORIZATION_FAILED);
         }

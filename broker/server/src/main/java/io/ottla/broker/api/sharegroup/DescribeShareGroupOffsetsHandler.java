@@ -43,6 +43,11 @@ record DescribeShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol prot
     @Override
     public Permit<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> permit(
             RequestContext context, DescribeShareGroupOffsetsRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> byRights(
+            RequestContext context, DescribeShareGroupOffsetsRequest request) {
         return Parted.groups(
                         context, Operation.DESCRIBE, request.groups(), DescribeShareGroupOffsetsRequestGroup::groupId)
                 .permit(

@@ -36,6 +36,11 @@ record ShareGroupDescribeHandler(GroupRequests groups, ShareProtocol protocol)
     @Override
     public Permit<ShareGroupDescribeRequest, ShareGroupDescribeResponse> permit(
             RequestContext context, ShareGroupDescribeRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<ShareGroupDescribeRequest, ShareGroupDescribeResponse> byRights(
+            RequestContext context, ShareGroupDescribeRequest request) {
         return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
                 .permit(
                         request::groupIds,

@@ -36,6 +36,11 @@ record ShareGroupHeartbeatHandler(GroupRequests groups, ShareProtocol protocol)
     @Override
     public Permit<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> permit(
             RequestContext context, ShareGroupHeartbeatRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> byRights(
+            RequestContext context, ShareGroupHeartbeatRequest request) {
         Access access = context.access();
         if (!access.may(Operation.READ, ResourceKind.GROUP, request.groupId())) {
             return new Permit.Refused<>(ErrorCode.GROUP_AUTHORIZATION_FAILED);

@@ -47,6 +47,11 @@ final class StreamsGroupDescribeHandler
     @Override
     public Permit<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse> permit(
             RequestContext context, StreamsGroupDescribeRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse> byRights(
+            RequestContext context, StreamsGroupDescribeRequest request) {
         return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
                 .permit(
                         request::groupIds,

@@ -42,6 +42,11 @@ final class StreamsGroupHeartbeatHandler
     @Override
     public Permit<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse> permit(
             RequestContext context, StreamsGroupHeartbeatRequest request) {
+        return Permit.unless(protocol.refusal(), () -> byRights(context, request));
+    }
+
+    private static Permit<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse> byRights(
+            RequestContext context, StreamsGroupHeartbeatRequest request) {
         return Permit.<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse>group(
                         context, Operation.READ, request.groupId())
                 .and(() ->

@@ -40,7 +40,7 @@ final class StreamsGroupTopologyDescriptionUpdateHandler
     @Override
     public Permit<StreamsGroupTopologyDescriptionUpdateRequest, StreamsGroupTopologyDescriptionUpdateResponse> permit(
             RequestContext context, StreamsGroupTopologyDescriptionUpdateRequest request) {
-        return Permit.group(context, Operation.READ, request.groupId());
+        return Permit.unless(protocol.refusal(), () -> Permit.group(context, Operation.READ, request.groupId()));
     }
 
     @Override

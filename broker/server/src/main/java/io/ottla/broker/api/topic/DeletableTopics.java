@@ -18,7 +18,8 @@ import java.util.List;
 /** Splits a request's topics into those that the client may delete and those that it may not. */
 record DeletableTopics(Access access, TopicsImage topics) {
 
-    Permit<DeleteTopicsRequest, DeleteTopicsResponse> permit(DeleteTopicsRequest request) {
+    /** @param ofRequest an error of the whole request, which comes before a missing right; or {@code NONE} */
+    Permit<DeleteTopicsRequest, DeleteTopicsResponse> permit(DeleteTopicsRequest request, ErrorCode ofRequest) {
         List<DeletableTopicResult> refused = new ArrayList<>();
         // An invalid entry, such as a repeated name, passes here. The handler refuses it for every client alike.
         DeleteTopicsHandler.Targets targets = DeleteTopicsHandler.Targets.of(request);
@@ -43,12 +44,15 @@ record DeletableTopics(Access access, TopicsImage topics) {
                 refused.add(refusal(isHidden ? null : name, topic.topicId(), error));
             }
         }
-        return refused.isEmpty()
-                ? Permit.whole()
-                : new Permit.Partial<>(request.topicNames(names).topics(states), response -> {
+        if (refused.isEmpty()) {
+            return Permit.whole();
+        }
+        return Permit.unless(
+                ofRequest,
+                () -> new Permit.Partial<>(request.topicNames(names).topics(states), response -> {
                     refused.addAll(response.responses());
                     return response.responses(refused);
-                });
+                }));
     }
 
     /** The name of a topic; null for an id that does not exist. */

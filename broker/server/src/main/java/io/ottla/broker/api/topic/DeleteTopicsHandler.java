@@ -56,23 +56,24 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     @Override
     public Permit<DeleteTopicsRequest, DeleteTopicsResponse> permit(
             RequestContext context, DeleteTopicsRequest request) {
-        return context.access().sees(Operation.DELETE)
-                ? Permit.whole()
-                : new DeletableTopics(context.access(), controller.image().topics()).permit(request);
+        if (context.access().sees(Operation.DELETE)) {
+            return Permit.whole();
+        }
+        return new DeletableTopics(context.access(), controller.image().topics())
+                .permit(request, deletionEnabled ? refusal(request) : disabledError(context));
     }
 
     @Override
     public ErrorCode refusal(DeleteTopicsRequest request) {
-        return Deadline.refusal(request.timeoutMs(), Targets.of(request).valid());
+        return deletionEnabled
+                ? Deadline.refusal(request.timeoutMs(), Targets.of(request).valid())
+                : ErrorCode.NONE;
     }
 
     @Override
     public void handle(RequestContext context, DeleteTopicsRequest request, Responder<DeleteTopicsResponse> responder) {
         if (!deletionEnabled) {
-            ErrorCode disabled = context.apiVersion() < FIRST_VERSION_WITH_DELETION_DISABLED
-                    ? ErrorCode.INVALID_REQUEST
-                    : ErrorCode.TOPIC_DELETION_DISABLED;
-            responder.send(allFailed(request, new ApiError(disabled, null)));
+            responder.send(allFailed(request, new ApiError(disabledError(context), null)));
             return;
         }
         Targets targets = Targets.of(request);
@@ -91,6 +92,12 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     public Optional<DeleteTopicsResponse> failure(
             RequestContext context, DeleteTopicsRequest request, ErrorCode error) {
         return Optional.of(allFailed(request, new ApiError(error, null)));
+    }
+
+    private static ErrorCode disabledError(RequestContext context) {
+        return context.apiVersion() < FIRST_VERSION_WITH_DELETION_DISABLED
+                ? ErrorCode.INVALID_REQUEST
+                : ErrorCode.TOPIC_DELETION_DISABLED;
     }
 
     private static DeleteTopicsResponse response(List<Outcome> refused, List<Outcome> outcomes) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DeleteTopicsRequest;
 import io.ottla.wire.message.DeleteTopicsRequest.DeleteTopicState;
@@ -31,7 +32,7 @@ class DeletableTopicsTest {
 
         for (var entries : List.of(List.of(byName, byBoth), List.of(byName, byName), List.of(byBoth, byName, byName))) {
             DeleteTopicsRequest request = new DeleteTopicsRequest().topics(entries);
-            var passed = deletable.permit(request) instanceof Permit.Partial<DeleteTopicsRequest, ?> part
+            var passed = deletable.permit(request, ErrorCode.NONE) instanceof Permit.Partial<DeleteTopicsRequest, ?> part
                     ? part.request()
                     : request;
 
@@ -47,6 +48,7 @@ class DeletableTopicsTest {
                 .mapToObj(number -> new DeleteTopicState().name(null).topicId(new Uuid(1, number << 32 | number)))
                 .toList();
 
-        assertThat(deletable.permit(new DeleteTopicsRequest().topics(entries))).isEqualTo(Permit.whole());
+        assertThat(deletable.permit(new DeleteTopicsRequest().topics(entries), ErrorCode.NONE))
+                .isEqualTo(Permit.whole());
     }
 }
