@@ -107,6 +107,9 @@ class ManagedSourcesTest {
                 metadata.topics(metadata.topics().stream()
                         .filter(topic -> !topic.isInternal())
                         .toList());
+                metadata.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .forEach(partition -> partition.replicaNodes(List.of()).isrNodes(List.of()));
             }
         };
     }

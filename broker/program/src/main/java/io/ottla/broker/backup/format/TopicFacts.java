@@ -9,6 +9,7 @@ import java.util.Map;
  * All of a topic but its records.
  *
  * @param id zero before Kafka 2.8
+ * @param replicas zero if the cluster names no replicas
  * @param settings the topic's own
  * @param defaults the cluster's values for the other keys that decide which records the topic takes and keeps
  */

@@ -32,6 +32,9 @@ import java.util.TreeSet;
 
 /** Creates topics with their saved settings, and tells where it departs from them. */
 final class Creation {
+    /** A managed service such as Azure Event Hubs names no replicas. Its topics get this many, if there is room. */
+    private static final int REPLICAS_IF_UNKNOWN = 3;
+
     private final BrokerCalls brokers;
     private final Job job;
     private final String clusterId;
@@ -83,7 +86,8 @@ final class Creation {
         // The topic gets a new id. With its old one, a leftover folder would pass for a replica.
         var origin = new RestoreTopic.Origin(Ids.random(job.random()), source.firstEpoch(), nextProducerId);
         var settings = CopiedSettings.of(Way.BACKUP, facts.settings(), facts.defaults());
-        var topic = new CarriedTopic(name, saved.logs().size(), facts.replicas(), settings, required, origin);
+        int replicas = facts.replicas() > 0 ? facts.replicas() : REPLICAS_IF_UNKNOWN;
+        var topic = new CarriedTopic(name, saved.logs().size(), replicas, settings, required, origin);
         TargetWriter.Plan agreed = writer.plan(topic)
                 .orElseThrow(() -> new LastingException("cannot create the topic " + name + ", since it exists"));
         agreed.adjustments().forEach(each -> depart(name, each));
