@@ -1,5 +1,10 @@
 package io.ottla.storage.disk;
 
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Set;
+import java.util.EnumSet;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.File;
 import java.io.IOException;
@@ -30,13 +35,39 @@ public final class FileDisk implements Disk {
 
     private final PageCache pages;
 
+    /** The limits on the permissions of new files and folders. Without one, only the umask counts. */
+    private final FileAttribute<?>[] ofFiles;
+
+    private final FileAttribute<?>[] ofFolders;
+
     /** A disk that leaves the page cache to the kernel. */
     public FileDisk() {
         this(PageCache.UNKNOWN);
     }
 
     private FileDisk(PageCache pages) {
+        this(pages, new FileAttribute<?>[0], new FileAttribute<?>[0]);
+    }
+
+    private FileDisk(PageCache pages, FileAttribute<?>[] ofFiles, FileAttribute<?>[] ofFolders) {
         this.pages = pages;
+        this.ofFiles = ofFiles;
+        this.ofFolders = ofFolders;
+    }
+
+    /**
+     * Like {@link #forThisSystem}, but new folders get at most these permissions, and so do new files, without the right
+     * to execute. On Windows, a file inherits the rights of its folder.
+     */
+    public static Disk creatingWith(Set<PosixFilePermission> ofFolders) {
+        if (WINDOWS) {
+            return forThisSystem();
+        }
+        var ofFiles = PosixFilePermissions.fromString(PosixFilePermissions.toString(ofFolders).replace('x', '-'));
+        return new FileDisk(
+                PageCache.UNKNOWN,
+                new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(ofFiles)},
+                new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(ofFolders)});
     }
 
     /**
@@ -70,7 +101,7 @@ public final class FileDisk implements Disk {
                         case WRITE -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
                         case CREATE ->
                             FileChannel.open(
-                                    file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+                                    file, EnumSet.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE), ofFiles);
                     });
         } catch (IOException refused) {
             throw translated(mode == Mode.READ ? "read" : "write", file, refused);
@@ -168,7 +199,7 @@ public final class FileDisk implements Disk {
     @Override
     public void createFolders(Path folder) throws IOException {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(folder, ofFolders);
         } catch (IOException refused) {
             throw translated("create", folder, refused);
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.storage.object.StoreSettings;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
@@ -92,9 +93,13 @@ final class BackupProgram extends ClientCommand {
         }
         ParseResult parsed = backup.subcommand();
         BackupPlace place = BackupOptions.place(parsed);
+        Optional<BackupFolder> folder = place.store() instanceof StoreSettings.Folder named
+                ? Optional.of(new BackupFolder(named.root()))
+                : Optional.empty();
         Work work = switch (parsed.commandSpec().name()) {
             case "create" -> {
                 place.checkOutsideDataFolders(RunId.PACKS);
+                folder.flatMap(BackupFolder::warning).ifPresent(this::say);
                 yield store -> create(store, parsed);
             }
             case "restore" -> store -> restore(store, parsed);
@@ -103,7 +108,7 @@ final class BackupProgram extends ClientCommand {
                 store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
             default -> store -> list(store, parsed);
         };
-        try (ObjectStore objects = ObjectStores.open(place.store(), random);
+        try (ObjectStore objects = folder.map(own -> own.open(random)).orElseGet(() -> ObjectStores.open(place.store(), random));
                 ExecutorService background = Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name("backup-store").daemon().factory())) {
             Supplier<BackupStore> fresh = () -> new BackupStore(objects, place.prefix(), job(background));
