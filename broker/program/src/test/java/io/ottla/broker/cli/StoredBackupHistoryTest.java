@@ -116,7 +116,7 @@ class StoredBackupHistoryTest {
         SavedStock stock =
                 Point.parse(Files.readAllBytes(points.getLast())).outline().stock();
 
-        assertThat(stock.denials())
+        assertThat(stock.gaps()).filteredOn(Gap::spoilsPoint)
                 .map(Gap::name)
                 .containsExactlyInAnyOrder("denied-topic:hidden", "denied-group:billing");
         assertThat(stock.neededIds())

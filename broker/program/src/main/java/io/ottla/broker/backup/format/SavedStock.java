@@ -52,11 +52,6 @@ public record SavedStock(
         return new SavedStock(isTaken, gaps, neededIds, users, Optional.of(topics));
     }
 
-    /** The gaps of the topics and groups that the backup's user could see before, and no longer can. */
-    public List<Gap> denials() {
-        return gaps.stream().filter(Gap::isDenial).toList();
-    }
-
     JsonObject toJson() {
         JsonObject json = new JsonObject()
                 .put("taken", isTaken)

@@ -120,7 +120,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         if (outline.isComplete()) {
             tellCluster(offers, point);
             prune(point);
-        } else if (!outline.stock().denials().isEmpty()) {
+        } else if (outline.stock().gaps().stream().anyMatch(Gap::spoilsPoint)) {
             tellCluster(offers, point);
         }
         return new Result(outline, copiedBytes, draft.tally.missedOffsets());
@@ -133,8 +133,9 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
     private Begun begin(Offers offers, Point base) throws IOException, InterruptedException {
         var run = new RunId(job().clock().nowMs(), job().random().nextInt());
         Set<String> forbidden = new TreeSet<>();
-        List<TopicFacts> topics =
+        TopicSurvey.Result survey =
                 job().ask(() -> new TopicSurvey(brokers, job(), base, forbidden::add).read(order.selection()::has));
+        List<TopicFacts> topics = survey.topics();
         if (topics.isEmpty()) {
             job().say(
                             "There is no topic to save. If you expect some, check --topics, --exclude and the user's rights.");
@@ -153,6 +154,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         }
         Draft draft = new Draft(run, store, base, topics, access, stock);
         forbidden.forEach(draft::lack);
+        draft.addGaps(new MirrorCheck(brokers, job(), survey.mirrorSources(), order.selection().accepted()).run());
         // A run that copies all records anew has an empty base.
         Point last = base.outline().stock().isTaken() || !base.topics().isEmpty()
                 ? base
@@ -188,7 +190,11 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         try {
             job().insist(() -> commit(point));
         } catch (IOException failure) {
-            job().say("The cluster cannot watch the age of this backup: " + failure.getMessage());
+            String unwatched = Gap.Kind.UNWATCHED.id();
+            if (!order.selection().accepted().contains(unwatched)) {
+                job().problem("the point is saved, but the cluster cannot watch the age of this backup: "
+                        + failure.getMessage() + ". If 'ottla backup list --max-age' watches it, add: --accept " + unwatched);
+            }
         }
     }
 
@@ -232,7 +238,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
     private BackupMark markOf(Outline point, long pointMs, long maxAgeMs) {
         Map<Boolean, List<String>> names = point.stock().gaps().stream()
                 .filter(gap -> !gap.isAmong(order.selection().accepted()))
-                .sorted(Comparator.comparing(gap -> !gap.isDenial()))
+                .sorted(Comparator.comparing(gap -> !gap.spoilsPoint()))
                 .collect(Collectors.partitioningBy(
                         SourceStock::needsWarning, Collectors.mapping(Gap::name, Collectors.toList())));
         return new BackupMark(pointMs, maxAgeMs, names.get(true), names.get(false));

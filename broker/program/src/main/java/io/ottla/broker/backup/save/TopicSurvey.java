@@ -40,6 +40,9 @@ final class TopicSurvey {
 
     private final Set<String> unconfirmed = new TreeSet<>();
 
+    /** The source of each topic that is a mirror, and not promoted yet. */
+    private final Map<String, String> mirrorSources = new TreeMap<>();
+
     /** @param forbidden learns each topic whose settings the user may not read */
     TopicSurvey(BrokerCalls brokers, Job job, Point base, Consumer<String> forbidden) {
         this.forbidden = forbidden;
@@ -49,8 +52,10 @@ final class TopicSurvey {
                 .forEach(topic -> formerDefaults.put(topic.name(), topic.facts().defaults()));
     }
 
+    record Result(List<TopicFacts> topics, Map<String, String> mirrorSources) {}
+
     /** Leaves out the brokers' own topics, and those that a restore has yet to finish. */
-    List<TopicFacts> read(Predicate<String> isWanted) throws IOException {
+    Result read(Predicate<String> isWanted) throws IOException {
         MetadataResponse metadata = Topics.all(brokers);
         for (MetadataResponseTopic topic : metadata.topics()) {
             if (!topic.isInternal() && !topic.name().startsWith("__") && isWanted.test(topic.name())) {
@@ -65,7 +70,7 @@ final class TopicSurvey {
             job.say("No second broker confirms some defaults of " + Names.shown(unconfirmed)
                     + ". If these are for retention or compaction, a restore turns that off.");
         }
-        return found;
+        return new Result(found, mirrorSources);
     }
 
     private void take(Reply<SourceTopic> reply) throws IOException {
@@ -80,6 +85,9 @@ final class TopicSurvey {
             job.say("The topic " + name + " is left out until its restore has ended.");
             return;
         }
+        TopicMirror.of(told.own())
+                .filter(mirror -> !mirror.isPromoted())
+                .ifPresent(mirror -> mirrorSources.put(name, mirror.source().name()));
         Map<String, String> former = formerDefaults.getOrDefault(name, Map.of());
         Map<String, String> defaults = told.sorted(Way.BACKUP, former).defaults();
         if (!told.isUntold()

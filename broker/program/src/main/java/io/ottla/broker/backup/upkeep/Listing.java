@@ -137,7 +137,7 @@ public final class Listing {
         }
         Row last = rows.getLast();
         last.gaps().stream()
-                .filter(Gap::isDenial)
+                .filter(gap -> gap.spoilsPoint() && !last.problems().isEmpty())
                 .findFirst()
                 .ifPresent(gap -> store.job().problem("the newest point is incomplete: " + gap.sentence()));
         if (last.topics().isEmpty()) {

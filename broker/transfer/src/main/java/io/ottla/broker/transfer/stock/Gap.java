@@ -47,7 +47,9 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         UNLISTED_GROUPS,
         FSYNC,
         DENIED_TOPIC,
-        DENIED_GROUP;
+        DENIED_GROUP,
+        MIRROR_BEHIND,
+        UNWATCHED;
 
         public String id() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -88,7 +90,9 @@ public record Gap(String name, List<String> topics, String sentence, String advi
                         UNLISTED_GROUPS,
                         FSYNC,
                         DENIED_TOPIC,
-                        DENIED_GROUP -> false;
+                        DENIED_GROUP,
+ MIRROR_BEHIND,
+ UNWATCHED -> false;
             };
         }
     }
@@ -120,9 +124,9 @@ public record Gap(String name, List<String> topics, String sentence, String advi
         return new Gap(name, topics, sentence, other);
     }
 
-    /** True for a topic or group that an earlier point of a backup has, and that its user may no longer see. */
-    public boolean isDenial() {
-        return is(Kind.DENIED_TOPIC) || is(Kind.DENIED_GROUP);
+    /** True for a gap that makes a backup's point incomplete, unless it is accepted. */
+    public boolean spoilsPoint() {
+        return is(Kind.DENIED_TOPIC) || is(Kind.DENIED_GROUP) || is(Kind.MIRROR_BEHIND);
     }
 
     /** True for a mirror's gap of which {@code ottla status} warns. */
