@@ -87,7 +87,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         context = added;
         reader = new RequestReader(added);
         sender = new ResponseSender(added, this::onProgress);
-        deadlineCheck = occupancy.checks() + HttpLimits.PATIENCE_CHECKS;
+        deadlineCheck = occupancy.checks() + HttpLimits.IDLE_CHECKS;
         occupancy.add(this, ofAddress());
     }
 
@@ -164,8 +164,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     }
 
     private void handle(HttpRequest head) throws HttpRefusal {
-        boolean hasBody = HttpUtil.isTransferEncodingChunked(head) || HttpUtil.getContentLength(head, 0L) > 0;
-        if (!occupancy.canHandleMore(hasBody)) {
+        if (!occupancy.canHandleMore(RequestReader.hasBody(head))) {
             throw limits.noHandler();
         }
         HttpExchange exchange = new HttpExchange(this, context.executor(), head, transport.ends());
@@ -323,7 +322,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
             reader.endRequest();
             hasResponse = false;
             countMemory();
-            awaitClient(Phase.IDLE, HttpLimits.PATIENCE_CHECKS);
+            awaitClient(Phase.IDLE, HttpLimits.IDLE_CHECKS);
             readFirstByte();
         }
     }

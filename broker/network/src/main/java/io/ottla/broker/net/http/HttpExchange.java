@@ -1,5 +1,6 @@
 package io.ottla.broker.net.http;
 
+import java.util.Objects;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,21 +51,27 @@ public final class HttpExchange {
         this.loop = loop;
         this.request = request;
         this.ends = ends;
-        try {
-            this.uri = new URI(request.uri());
-        } catch (URISyntaxException e) {
-            throw new HttpRefusal(HttpRefusal.MALFORMED, "the request's target is not a valid URI");
-        }
-        if (uri.getRawPath() == null || !uri.getRawPath().startsWith("/")) {
-            throw new HttpRefusal(HttpRefusal.NOT_FOUND, "a path begins with a slash");
-        }
+        this.uri = RequestTarget.parse(isProbe() && request.uri().equals("*") ? "/" : request.uri());
     }
 
     public String method() {
         return request.method().name();
     }
 
-    /** The target of the request. Its path begins with a slash. */
+    /** True for OPTIONS, by which a load balancer such as HAProxy asks if the port serves. It needs no login. */
+    public boolean isProbe() {
+        return method().equals("OPTIONS");
+    }
+
+    /**
+     * The name by which the client knows the port. A browser always sends it, but a health check may leave it out. Such a
+     * request counts as one for {@code localhost}.
+     */
+    public String host() {
+        return request.headers().get("Host", Objects.requireNonNullElse(uri.getRawAuthority(), "localhost"));
+    }
+
+    /** The target of the request. Its path begins with one slash. */
     public URI uri() {
         return uri;
     }

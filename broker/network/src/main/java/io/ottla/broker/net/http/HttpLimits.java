@@ -18,7 +18,13 @@ record HttpLimits(int connectionsMax, long memoryBytes, long checkMs) {
     /** A request or a response up to this size needs none of the port's memory. So large ones cannot starve it. */
     static final int OWN_BYTES = 16 << 10;
 
-    /** For a client to begin a request, to finish its head, or to read the next piece of a response. */
+    /**
+     * For a client to begin a request. A load balancer that reuses a connection just as the port closes it fails that
+     * request. So this is longer than their idle times, such as Amazon's 60 s and Google's 600 s.
+     */
+    static final int IDLE_CHECKS = 620;
+
+    /** For a client to finish the head of a request, or to read the next piece of a response. */
     static final int PATIENCE_CHECKS = 30;
 
     static final int BODY_CHECKS = 60;

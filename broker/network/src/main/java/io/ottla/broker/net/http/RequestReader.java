@@ -1,5 +1,6 @@
 package io.ottla.broker.net.http;
 
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -128,7 +129,19 @@ final class RequestReader {
         if (head.headers().contains("Sec-WebSocket-Key1") && head.headers().contains("Sec-WebSocket-Key2")) {
             throw broken(HttpRefusal.MALFORMED, "this port has no WebSockets");
         }
+        // A proxy may split irregular lines in other places, and so see other headers. Any byte after this head could
+        // then be a request that the proxy has not checked, or a part of another client's request.
+        if (decoder.hasIrregularLine) {
+            if (hasBody(head)) {
+                throw broken(HttpRefusal.MALFORMED, "in a request with a body, each line must end with CR LF");
+            }
+            head.headers().set(HttpHeaderNames.CONNECTION, "close");
+        }
         return Optional.of(head);
+    }
+
+    static boolean hasBody(HttpRequest head) {
+        return HttpUtil.isTransferEncodingChunked(head) || HttpUtil.getContentLength(head, 0L) > 0;
     }
 
     /** Decoding moves bytes to the heap, so the rest of a head waits until it is complete, or may be past a limit. */
@@ -220,7 +233,11 @@ final class RequestReader {
         /** The longest line among the chunks, or more. */
         private int chunkLineBytes;
 
+        private boolean hasFirstLine;
         private boolean hasHead;
+
+        /** True if a line of the head ends with a bare LF, or the first line ends with blanks. */
+        private boolean hasIrregularLine;
 
         Decoder() {
             super(new HttpDecoderConfig()
@@ -233,7 +250,7 @@ final class RequestReader {
             int before = input.readerIndex();
             int headersBefore = headers;
             try {
-                decode(context, input, out);
+                decode(context, hasHead ? input : nextLine(), out);
             } catch (Exception e) {
                 throw refusalFor(e);
             }
@@ -244,6 +261,30 @@ final class RequestReader {
             count(bytes, !hasHead || headers > headersBefore);
             hasHead |= !out.isEmpty();
             return out.stream().map(HttpObject.class::cast).toList();
+        }
+
+        /** Takes a line of the head from the input, in the only form that Netty reads. An unfinished line stays there. */
+        private ByteBuf nextLine() {
+            int start = input.readerIndex();
+            int lineFeed = input.indexOf(start, input.writerIndex(), (byte) '\n');
+            if (lineFeed < 0) {
+                return input;
+            }
+            int end = lineFeed > start && input.getByte(lineFeed - 1) == '\r' ? lineFeed - 1 : lineFeed;
+            while (!hasFirstLine && end > start && isBlank(input.getByte(end - 1))) {
+                end--;
+            }
+            hasFirstLine = true;
+            ByteBuf line = input.readSlice(lineFeed + 1 - start);
+            if (lineFeed - end == 1 && input.getByte(end) == '\r') {
+                return line;
+            }
+            hasIrregularLine = true;
+            return Unpooled.buffer(end - start + 2).writeBytes(line, end - start).writeByte('\r').writeByte('\n');
+        }
+
+        private static boolean isBlank(byte next) {
+            return next == ' ' || next == '\t';
         }
 
         /** @param areKept false for the line before a chunk, which only makes the decoder's buffer grow */

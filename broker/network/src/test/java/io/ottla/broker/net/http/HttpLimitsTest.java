@@ -42,7 +42,7 @@ class HttpLimitsTest {
         Socket silent = port.send("");
         assertThat(response(port.send(GET))).isEqualTo("200 /a");
 
-        port.pass(HttpLimits.PATIENCE_CHECKS + 1);
+        port.pass(HttpLimits.IDLE_CHECKS + 1);
 
         assertThat(rest(silent)).isEmpty();
     }

@@ -119,7 +119,7 @@ class HttpProtocolTest {
                         "400",
                         "no WebSockets",
                         "GET /a HTTP/1.1\nSec-WebSocket-Key1: 1\nSec-WebSocket-Key2: 2\n\nGET /b HTTP/1.1\n\n"),
-                Arguments.of("404", "slash", "OPTIONS * HTTP/1.1\n\n"),
+                Arguments.of("404", "slash", "GET * HTTP/1.1\n\n"),
                 Arguments.of("501", "chunked", "POST /echo HTTP/1.1\nTransfer-Encoding: gzip, chunked\n\n"));
     }
 
