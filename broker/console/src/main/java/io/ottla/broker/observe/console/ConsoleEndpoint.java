@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.http.HttpPort;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * needs a user, whom {@link Entrance} finds, and each user has an {@link Api} of its own.
  *
  * <p>The port is opened before the broker writes anything. If the port is in use, the start fails. Until
- * {@link #serve}, the API answers that the broker is starting.
+ * {@link #serve}, a request to the API waits for a few seconds, and then gets the response that the broker is starting.
  */
 public final class ConsoleEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleEndpoint.class);
@@ -75,8 +76,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final ExecutorService watches = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("ottla-console-watch").daemon().factory());
 
-    /** Null until {@link #serve}. */
-    private final AtomicReference<Serving> serving = new AtomicReference<>();
+    private final Startup<Serving> serving = new Startup<>();
 
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
@@ -180,7 +180,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         Optional<Entrance> entrance =
                 logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
-        serving.set(new Serving(
+        serving.finish(new Serving(
                 known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));
     }
 
@@ -216,7 +216,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         RULES.forEach(exchange::setHeader);
         Answers.forbidCachingAndSniffing(exchange);
         // The page offers only the changes and pages that are switched on.
-        Serving now = serving.get();
+        Serving now = serving.now().orElse(null);
         exchange.setHeader("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
         if (now != null && now.own().registry().isPresent()) {
             exchange.setHeader("X-Ottla-Schemas", "true");
@@ -244,8 +244,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private Answer answer(HttpExchange exchange, Turn turn) {
         try {
             guard.check(new Guard.Sender(
-                    exchange.method(),
-                    exchange.header("Host"),
+                    exchange.isProbe() ? "GET" : exchange.method(),
+                    exchange.host(),
                     exchange.header("Origin"),
                     exchange.header("Sec-Fetch-Site"),
                     exchange.header("Sec-Fetch-Mode"),
@@ -269,6 +269,10 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private Answer route(HttpExchange exchange, Turn turn) throws Exception {
         String path = exchange.uri().getRawPath();
+        if (exchange.isProbe()) {
+            Serving unused = serving();
+            return new Answer(OK, "text/plain", new byte[0]);
+        }
         boolean needsLogin = logins.isPresent() && !PageFile.isPublic(path, exchange.header("Accept"));
         if (needsLogin && path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
             return Answer.json(OK, entrance().logIn(exchange));
@@ -333,24 +337,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Api newApi(ClusterClient.Home home) {
-        return new Api(
-                home,
-                serving.get().own(),
-                serving.get().writes(),
-                watches,
-                clockMs,
-                serving.get().copies());
+        Serving now = serving.now().orElseThrow();
+        return new Api(home, now.own(), now.writes(), watches, clockMs, now.copies());
     }
 
-    private Serving serving() throws Refusal {
-        Serving known = serving.get();
-        if (known == null) {
-            throw Refusal.unavailable("the broker is starting");
-        }
-        return known;
+    private Serving serving() throws Refusal, IOException {
+        return serving.await().orElseThrow(() -> Refusal.unavailable("the broker is starting"));
     }
 
-    private Entrance entrance() throws Refusal {
+    private Entrance entrance() throws Refusal, IOException {
         return serving().entrance().orElseThrow();
     }
 

@@ -115,9 +115,9 @@ public final class ControlEndpoint implements AutoCloseable {
     }
 
     private Answer answer(HttpExchange exchange, ListingTurn turn) throws IOException {
-        if (!hosts.contain(exchange.header("Host"))) {
+        if (!hosts.contain(exchange.host())) {
             return Answer.error(
-                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.header("Host")));
+                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.host()));
         }
         String site = exchange.header("Sec-Fetch-Site");
         if (exchange.header("Origin") != null || (site != null && !site.equals("none"))) {
@@ -140,6 +140,9 @@ public final class ControlEndpoint implements AutoCloseable {
     }
 
     private Answer route(HttpExchange exchange, ListingTurn turn, Routes offered) throws IOException {
+        if (exchange.isProbe()) {
+            return new Answer(200, new JsonObject());
+        }
         String path = exchange.uri().getRawPath();
         List<Route> atPath = offered.all().stream()
                 .filter(route -> route.variables(path).isPresent())

@@ -42,35 +42,27 @@ class RegistryStartTest {
     }
 
     @Test
-    void theNodeIsNotReadyBeforeTheConsoleServes() {
-        CompletableFuture<String> response = new CompletableFuture<>();
-        Runnable ask = () -> {
-            // The first request loads the client's classes, which would hide the moment.
-            String unused = console.get("/api/me");
-            Thread.startVirtualThread(() -> {
-                while (!health.get("/readyz").startsWith("200 ")) {
-                    Thread.onSpinWait();
-                }
-                response.complete(console.get("/api/me"));
-            });
-        };
-
-        try (Ottla unused = startWith("Controller 1 leads epoch", ask)) {
-            assertThat(response).succeedsWithin(1, TimeUnit.MINUTES).asString().startsWith("200 ");
-        }
+    void aRequestDuringTheStartWaitsForTheRegistry() {
+        assertThat(responseDuringTheStart(registry, "/subjects")).isEqualTo("200 []");
     }
 
     @Test
-    void aRequestDuringTheStartWaitsForTheRegistry() {
+    void aRequestDuringTheStartWaitsForTheConsole() {
+        assertThat(responseDuringTheStart(console, "/api/me")).startsWith("200 ");
+    }
+
+    /** Sends the request while the start pauses, before the registry and the console serve. */
+    private String responseDuringTheStart(RegistryClient client, String path) {
         CompletableFuture<String> response = new CompletableFuture<>();
         Runnable ask = () -> {
-            Thread.startVirtualThread(() -> response.complete(registry.get("/subjects")));
+            // This response shows that the port is open, and loads the client's classes.
+            String unused = client.with("Origin", "http://other.example").get(path);
+            Thread.startVirtualThread(() -> response.complete(client.get(path)));
             // The start pauses, so that a refusal has time to arrive.
             response.copy().completeOnTimeout("", 500, TimeUnit.MILLISECONDS).join();
         };
-
         try (Ottla unused = startWith("Controller 1 leads epoch", ask)) {
-            assertThat(response).succeedsWithin(1, TimeUnit.MINUTES).isEqualTo("200 []");
+            return response.join();
         }
     }
 

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  *   /readyz   200 while the node is ready for work; otherwise 503, and a line that says what it lacks
  * </pre>
  *
- * <p>{@code /readyz?replicas} also waits until the node has caught up after its start.
+ * <p>{@code /readyz?replicas} also waits until the node has caught up after its start. OPTIONS gets the
+ * status of {@code /readyz} at each path but {@code /livez}.
  */
 public final class MetricsEndpoint implements AutoCloseable {
     public static final String PATH = "/metrics";
@@ -135,10 +136,13 @@ public final class MetricsEndpoint implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         String path = exchange.uri().getPath();
-        if (Stream.of(PATH, ALIVE_PATH, READY_PATH).noneMatch(path::startsWith)) {
+        if (exchange.isProbe()) {
+            boolean isUp = path.startsWith(ALIVE_PATH) || lackFor(exchange).isEmpty();
+            exchange.sendWithoutBody(isUp ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE);
+        } else if (Stream.of(PATH, ALIVE_PATH, READY_PATH).noneMatch(path::startsWith)) {
             sendLine(exchange, HttpURLConnection.HTTP_NOT_FOUND, "there are only /metrics, /livez and /readyz");
         } else if (!exchange.method().equals(GET) && !exchange.method().equals(HEAD)) {
-            exchange.setHeader("Allow", GET + ", " + HEAD);
+            exchange.setHeader("Allow", GET + ", " + HEAD + ", OPTIONS");
             exchange.sendWithoutBody(HttpURLConnection.HTTP_BAD_METHOD);
         } else if (path.startsWith(ALIVE_PATH)) {
             sendLine(exchange, HttpURLConnection.HTTP_OK, "alive");
@@ -214,9 +218,12 @@ public final class MetricsEndpoint implements AutoCloseable {
         }
     }
 
+    private Optional<String> lackFor(HttpExchange exchange) {
+        return lacking.get().or(() -> hasParameter(exchange, "replicas") ? uncopied.get() : Optional.empty());
+    }
+
     private void sendReadiness(HttpExchange exchange) throws IOException {
-        Optional<String> lack =
-                lacking.get().or(() -> hasParameter(exchange, "replicas") ? uncopied.get() : Optional.empty());
+        Optional<String> lack = lackFor(exchange);
         if (lack.isPresent()) {
             sendLine(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "not ready: " + lack.get());
         } else {

@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.registry;
 
+import java.net.HttpURLConnection;
+import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ConnectionInfo;
@@ -22,7 +24,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,9 +35,6 @@ import java.util.concurrent.TimeoutException;
 public final class RegistryEndpoint implements AutoCloseable {
     private static final long ANSWER_PATIENCE_MS = 50_000;
 
-    /** Covers an ordinary start. During a long recovery, a client should soon try another broker. */
-    private static final long START_PATIENCE_MS = 8_000;
-
     /** A body takes several times its size while it is decoded and parsed. */
     private static final int SHARE_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 64, RestApi.BODY_BYTES_MAX, 256 << 20);
@@ -46,7 +44,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     private final Metrics metrics;
     private final BodyRoom.Shared room = new BodyRoom.Shared(SHARE_BYTES);
 
-    private final CompletableFuture<Serving> serving = new CompletableFuture<>();
+    private final Startup<Serving> serving = new Startup<>();
 
     private record Serving(SchemaService service, Gate gate) {}
 
@@ -69,7 +67,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     }
 
     public void serve(SchemaService service, Gate gate) {
-        serving.complete(new Serving(service, gate));
+        serving.finish(new Serving(service, gate));
         metrics.gauge(
                 MetricName.of("schema_subjects"),
                 () -> service.known().catalog().subjects().size());
@@ -81,8 +79,12 @@ public final class RegistryEndpoint implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try {
-            guard.check(exchange.method(), exchange::header);
-            Serving now = awaitServing();
+            guard.check(exchange.method(), name -> name.equals("Host") ? exchange.host() : exchange.header(name));
+            Serving now = serving.await().orElseThrow(() -> new Refusal(Reason.BUSY, "The broker is starting."));
+            if (exchange.isProbe()) {
+                exchange.sendWithoutBody(HttpURLConnection.HTTP_OK);
+                return;
+            }
             ConnectionInfo connection = now.gate().connectionOf(exchange);
             try {
                 answer(exchange, now.service(), now.gate().admit(exchange, connection));
@@ -91,17 +93,6 @@ public final class RegistryEndpoint implements AutoCloseable {
             }
         } catch (Refusal refusal) {
             send(exchange, Response.error(refusal.reason(), refusal.getMessage()));
-        }
-    }
-
-    private Serving awaitServing() throws IOException {
-        try {
-            return serving.get(START_PATIENCE_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the request has ended", e);
-        } catch (ExecutionException | TimeoutException late) {
-            throw new Refusal(Reason.BUSY, "The broker is starting.");
         }
     }
 
@@ -135,7 +126,7 @@ public final class RegistryEndpoint implements AutoCloseable {
         }
     }
 
-    /** A path that begins with two slashes would be read as a host. */
+    /** Leaves out the scheme and the host, which a client may name. */
     private static String target(URI uri) {
         return uri.isAbsolute()
                 ? uri.getRawPath() + "?" + Objects.requireNonNullElse(uri.getRawQuery(), "")
