@@ -112,12 +112,7 @@ final class ResponseErrors {
 
     private static String settingsIn(ApiMessage request) {
         if (request instanceof JoinGroupRequest join) {
-            return "it joins with session.timeout.ms " + join.sessionTimeoutMs() + ", the protocol "
-                    + join.protocolType() + " and the assignors "
-                    + join.protocols().stream()
-                            .limit(10)
-                            .map(JoinGroupRequest.JoinGroupRequestProtocol::name)
-                            .toList();
+            return "it joins with session.timeout.ms " + join.sessionTimeoutMs();
         }
         return request instanceof InitProducerIdRequest init && init.transactionalId() != null
                 ? "it begins with transaction.timeout.ms " + init.transactionTimeoutMs()

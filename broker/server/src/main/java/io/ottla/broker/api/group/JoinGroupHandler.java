@@ -1,5 +1,11 @@
 package io.ottla.broker.api.group;
 
+import io.ottla.broker.dispatch.RequestRefusals;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.broker.refusal.Cause;
+import io.ottla.broker.refusal.Refusal;
+import io.ottla.broker.coordinator.group.part.GroupProtocols;
+import java.util.List;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -18,6 +24,8 @@ import java.util.Optional;
 final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponse> {
     /** Since this version, the name of the protocol may be missing. */
     private static final int FIRST_VERSION_WITHOUT_PROTOCOL = 7;
+
+    private static final int ASSIGNORS_MAX = 5;
 
     private final GroupRequests groups;
 
@@ -45,7 +53,26 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupRe
                 new GroupRequests.Answering<>(
                         JoinGroupResponse.class,
                         error -> failed(context, request, error),
-                        answer -> responder.send(forVersion(context, answer))));
+                        answer -> {
+                            noteMismatch(context, request, answer);
+                            responder.send(forVersion(context, answer));
+                        }));
+    }
+
+    /** Enters a member that does not fit its group into the record of refusals, with the assignors of both. */
+    private static void noteMismatch(RequestContext context, JoinGroupRequest request, JoinGroupResponse answer) {
+        if (answer.errorCode() != ErrorCode.INCONSISTENT_GROUP_PROTOCOL.code()) {
+            return;
+        }
+        List<String> assignors = request.protocols().stream()
+                .limit(ASSIGNORS_MAX)
+                .map(JoinGroupRequest.JoinGroupRequestProtocol::name)
+                .toList();
+        String detail = "it joins with the protocol " + request.protocolType() + " and the assignors " + assignors
+                + GroupProtocols.takeFrom(answer).map(words -> ", but " + words).orElse("")
+                + " (JoinGroup gets INCONSISTENT_GROUP_PROTOCOL)";
+        var group = new Refusal.Resource(ResourceKind.GROUP, request.groupId());
+        RequestRefusals.add(context, new Refusal(Cause.GROUP_PROTOCOL, Optional.of(group), detail));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ottla.broker.coordinator.group.classic;
 
+import io.ottla.broker.coordinator.group.part.GroupProtocols;
+import io.ottla.wire.message.JoinGroupResponse;
 import io.ottla.broker.coordinator.group.classic.state.ClassicEvent;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroup;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroupRecords;
@@ -69,7 +71,12 @@ final class JoinGroup {
             return draft.reply(JoinAnswers.error(ErrorCode.GROUP_MAX_SIZE_REACHED, MemberIds.UNKNOWN));
         }
         if (!draft.group().supports(joining.protocolType(), joining.terms().protocols())) {
-            return draft.reply(JoinAnswers.error(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, joining.memberId()));
+            JoinGroupResponse refusal = JoinAnswers.error(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, joining.memberId());
+            ClassicGroup group = draft.group();
+            group.generation()
+                    .protocolType()
+                    .ifPresent(type -> GroupProtocols.addTo(refusal, type, group.roster().commonProtocols()));
+            return draft.reply(refusal);
         }
         return joining.isNew() ? newMember.decide(draft, joining) : knownMember.decide(draft, joining);
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer;
 
+import io.ottla.broker.coordinator.group.part.GroupProtocols;
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.consumer.change.ClassicPartitions;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
@@ -66,7 +67,11 @@ final class ClassicJoins {
         }
         Optional<ErrorCode> refusal = check(group, request);
         if (refusal.isPresent()) {
-            return refuse(refusal.get(), NO_MEMBER_ID, version);
+            JoinGroupResponse response = refusalOf(refusal.get(), NO_MEMBER_ID, version);
+            if (refusal.get() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL && group.classicMembers().size() > 0) {
+                GroupProtocols.addTo(response, ConsumerGroupPart.PROTOCOL_TYPE, group.classicMembers().commonProtocols());
+            }
+            return CoordinatorDecision.reply(response);
         }
         boolean isUnknown = request.memberId().isEmpty();
         String memberId = isUnknown ? newMemberIds.get() : request.memberId();
@@ -205,9 +210,13 @@ final class ClassicJoins {
     }
 
     private static CoordinatorDecision<GroupEvent, ApiMessage> refuse(ErrorCode error, String memberId, int version) {
-        return CoordinatorDecision.reply(new JoinGroupResponse()
+        return CoordinatorDecision.reply(refusalOf(error, memberId, version));
+    }
+
+    private static JoinGroupResponse refusalOf(ErrorCode error, String memberId, int version) {
+        return new JoinGroupResponse()
                 .errorCode(error.code())
                 .memberId(memberId)
-                .protocolName(version < NULLABLE_PROTOCOL_VERSION ? "" : null));
+                .protocolName(version < NULLABLE_PROTOCOL_VERSION ? "" : null);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
+import java.util.List;
 import java.util.Collection;
 import java.util.TreeMap;
 
@@ -35,6 +36,13 @@ public final class ClassicMembers {
     /** True if one of the {@code protocols} is supported by all these members. */
     public boolean shareOneOf(Collection<String> protocols) {
         return protocols.stream().anyMatch(protocol -> membersByProtocol.getOrDefault(protocol, 0) == size);
+    }
+
+    /** The protocols that all these members support. */
+    public List<String> commonProtocols() {
+        return membersByProtocol.keySet().stream()
+                .filter(protocol -> membersByProtocol.get(protocol) == size)
+                .toList();
     }
 
     @Override
