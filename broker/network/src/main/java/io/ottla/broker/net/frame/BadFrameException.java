@@ -24,6 +24,11 @@ public final class BadFrameException extends Exception {
         return reason;
     }
 
+    /** True if a connection that begins with these four bytes speaks another protocol. As a size, they are over 350 MB. */
+    static boolean isForeign(int firstBytes) {
+        return guess(firstBytes) != null;
+    }
+
     private static boolean isTls(int firstBytes) {
         return firstBytes >>> 24 == TLS_HANDSHAKE_RECORD && (firstBytes >>> 16 & 0xff) == TLS_MAJOR_VERSION;
     }

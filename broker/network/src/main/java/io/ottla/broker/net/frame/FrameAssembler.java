@@ -47,6 +47,7 @@ public final class FrameAssembler {
     private final ByteBufAllocator allocator;
     private final FrameMemory memory;
     private FrameLimit limit;
+    private boolean isFirstFrame = true;
     private int sizeBytesRead;
     private int size;
     private ByteBuf body;
@@ -150,9 +151,10 @@ public final class FrameAssembler {
     }
 
     private boolean begin() throws BadFrameException {
-        if (size < 0 || size > limit.bytes()) {
+        if (size < 0 || size > limit.bytes() || (isFirstFrame && BadFrameException.isForeign(size))) {
             throw new BadFrameException(size, limit);
         }
+        isFirstFrame = false;
         if (!memory.takeBeginning(size)) {
             return false;
         }
