@@ -116,7 +116,10 @@ final class ErrorCauses {
             case UNKNOWN_TOPIC_OR_PARTITION -> Cause.TOPIC_MISSING;
             case INVALID_TOPIC_EXCEPTION -> Cause.TOPIC_INVALID;
             case INVALID_REPLICATION_FACTOR -> Cause.TOO_FEW_BROKERS;
-            case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> Cause.RECORD_TOO_LARGE;
+            case RECORD_LIST_TOO_LARGE -> Cause.RECORD_TOO_LARGE;
+            // The handler knows more than the response tells, and records these itself.
+            case MESSAGE_TOO_LARGE -> null;
+            case INCONSISTENT_GROUP_PROTOCOL -> api == ApiKey.JOIN_GROUP ? null : Cause.GROUP_PROTOCOL;
             case INVALID_RECORD -> Cause.RECORD_INVALID;
             // In a fetch, the broker's own log is damaged, which has a finding of its own.
             case CORRUPT_MESSAGE -> api == ApiKey.PRODUCE ? Cause.RECORD_INVALID : null;
@@ -124,7 +127,7 @@ final class ErrorCauses {
             case UNSUPPORTED_COMPRESSION_TYPE, UNSUPPORTED_FOR_MESSAGE_FORMAT -> Cause.CLIENT_TOO_OLD;
             case OFFSET_OUT_OF_RANGE -> Cause.OFFSET_OUT_OF_RANGE;
             case INVALID_SESSION_TIMEOUT -> Cause.SESSION_TIMEOUT;
-            case INCONSISTENT_GROUP_PROTOCOL, UNSUPPORTED_ASSIGNOR -> Cause.GROUP_PROTOCOL;
+            case UNSUPPORTED_ASSIGNOR -> Cause.GROUP_PROTOCOL;
             case GROUP_MAX_SIZE_REACHED -> Cause.GROUP_FULL;
             case FENCED_INSTANCE_ID, UNRELEASED_INSTANCE_ID -> Cause.INSTANCE_ID_TAKEN;
             case INVALID_TRANSACTION_TIMEOUT -> Cause.TRANSACTION_TIMEOUT;

@@ -31,6 +31,13 @@ public final class RequestRefusals {
         return ErrorCauses.of(api, ErrorCode.forCode(code)).isPresent();
     }
 
+    /** Enters a refusal that a handler has worded. The console, Ottla's commands and other brokers are left out. */
+    public static void add(RequestContext context, Refusal refusal) {
+        if (!context.clientId().equals(RequestErrors.CONSOLE_CLIENT_ID) && !OwnCallers.include(context.clientId())) {
+            context.refuse(refusal);
+        }
+    }
+
     /** @param topicNames returns the name of the topic with an id, or null if the id is unknown */
     public static void note(
             RequestContext context, ApiMessage request, ApiMessage response, Function<Uuid, String> topicNames) {
@@ -83,10 +90,7 @@ public final class RequestRefusals {
                     .map(denied -> denied.toRefusal(api, mayBeSecret(denied, response)));
         }
         String error = api.apiName() + " gets " + found.error();
-        // As in Kafka, the response to a batch that is too large has no message.
-        String message = found.message() == null && found.error() == ErrorCode.MESSAGE_TOO_LARGE
-                ? "the request has " + context.requestBytes() + " bytes"
-                : found.message();
+        String message = found.message();
         return cause.map(
                 known -> new Refusal(known, found.resource(), message == null ? error : message + " (" + error + ")"));
     }

@@ -91,6 +91,10 @@ public enum Cause {
             "its batch of records is too large",
             "Raise the topic's max.message.bytes, which is 1048588 by default. Or let the producer compress, or send"
                     + " smaller records."),
+    BATCH_SPLIT(
+            "its batches are too large, so it keeps splitting them",
+            "Lower the producer's batch.size, or raise the topic's max.message.bytes, which is 1048588 by default.",
+            Report.IF_REPEATED),
     RECORD_INVALID(
             "its records are invalid",
             "Correct the producer. For example, each record needs a key if the topic is compacted."),
@@ -141,6 +145,9 @@ public enum Cause {
     FEATURE_OFF(
             "it needs a feature that is turned off",
             "Turn the feature on. The broker's log has the step, after the words 'turned off'."),
+    REGISTRY_REFUSED("the schema registry does not accept its request", Cause.HTTP_REMEDY),
+    CONSOLE_REFUSED("the console does not accept its request", Cause.HTTP_REMEDY),
+    METRICS_REFUSED("the port of the metrics does not accept its request", Cause.HTTP_REMEDY),
     POLICY("a policy or a limit of the cluster forbids its request", "Remove the cause that the broker names."),
     /** As in Kafka, some bad input gets this error too. So it does not count as {@link #BROKER_FAILED}. */
     SERVER_ERROR(
@@ -166,6 +173,9 @@ public enum Cause {
 
     /** Stands for the listener's security protocol in a remedy. */
     private static final String PROTOCOL = "<protocol>";
+
+    private static final String HTTP_REMEDY =
+            "Follow what the broker says. Also check the client's URL, its login and its truststore.";
 
     private final String reason;
     private final String remedy;

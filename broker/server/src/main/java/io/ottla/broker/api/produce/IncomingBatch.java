@@ -12,6 +12,7 @@ import io.ottla.wire.io.Uuid;
  * @param apiVersion that of the request
  * @param topicId the topic's id when the request came. The append is refused if a new topic has taken the name since
  * @param sentBytes the size of the batch in the request
+ * @param sentRecords the count in the batch's header, which may be wrong if the batch is refused
  * @param admission the result of the checks
  * @param sequence null unless the producer is idempotent
  * @param transaction the transaction that the batch belongs to; null when there is none
@@ -22,6 +23,7 @@ record IncomingBatch(
         TopicPartition partition,
         Uuid topicId,
         int sentBytes,
+        int sentRecords,
         Admission admission,
         BatchSequence sequence,
         TransactionalBatch transaction) {}

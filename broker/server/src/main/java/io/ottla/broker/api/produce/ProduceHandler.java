@@ -178,6 +178,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
         BatchSample.of(context.connection()).count(batches, context, nextBadBatchLineMs);
         UnpackForecast.of(context).learn(context, batches);
+        OversizedBatches.note(context, request.acks(), batches);
         FollowersWait wait = mayWait(request)
                 ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)
                 : null;
