@@ -1,5 +1,7 @@
 package io.ottla.wire.api;
 
+import io.ottla.wire.message.DescribeQuorumResponse;
+import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.AlterPartitionRequest;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
@@ -95,8 +97,8 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int GIVE_UP = 15_040;
 
-    /** Asks a broker for the clients that it has refused. */
-    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    /** Asks a broker, or the active controller, for the clients that it has refused. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class, DescribeQuorumRequest.class, DescribeQuorumResponse.PartitionData.class})
     public static final int REFUSALS = 15_050;
 
     /** Asks a broker for the traffic, sizes and lags that the history of a console keeps. */

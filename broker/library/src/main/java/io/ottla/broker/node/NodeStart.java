@@ -218,6 +218,7 @@ public final class NodeStart {
         readiness = Optional.of(asked);
         MetricsEndpoint opened = MetricsEndpoint.open(wanted.host(), wanted.port(), node.metrics(), asked::lacking);
         node.parts().add("The metrics endpoint", opened::close);
+        opened.noteRefusalsIn(node.refusals());
         ScrapedValues values = new ScrapedValues(settings.metricsSeriesMax(), node.clockMs());
         node.parts().add("The reading of metrics", values::close);
         opened.serveAlso(values::samples);
@@ -278,6 +279,7 @@ public final class NodeStart {
                 tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
                 source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());
         node.parts().add("The console", opened::close);
+        opened.noteRefusalsIn(node.refusals());
         return Optional.of(opened);
     }
 

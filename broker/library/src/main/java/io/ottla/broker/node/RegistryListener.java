@@ -49,6 +49,7 @@ final class RegistryListener {
                     HostNames.of(node.settings(), wanted),
                     tls,
                     node.metrics());
+            endpoint.noteRefusalsIn(node.refusals());
         } catch (IOException e) {
             throw new IOException(
                     "the schema registry cannot be served at " + wanted + ": "

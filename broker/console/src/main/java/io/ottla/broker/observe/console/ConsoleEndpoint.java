@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.net.http.RefusalNotes;
+import io.ottla.broker.refusal.Refusals;
 import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.http.HttpExchange;
@@ -147,6 +149,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
             LOG.warn("Browsers send passwords to the console in the clear. Use a listener with SASL_SSL, or let"
                     + " ottla.console.listener begin with localhost and reach it through a tunnel");
         }
+    }
+
+    /** Lets {@code ottla status} name the clients that this port refuses. */
+    public void noteRefusalsIn(Refusals record) {
+        server.noteRefusals(new RefusalNotes(record, RefusalNotes.Port.CONSOLE));
     }
 
     /** The address that the console listens on. */

@@ -35,6 +35,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     private final Occupancy occupancy;
     private final HttpLimits limits;
     private final Transport transport;
+    private final Optional<RefusalNotes> notes;
     private final Consumer<HttpExchange> handlers;
 
     private ChannelHandlerContext context;
@@ -75,7 +76,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     private record Offer(Part part, long sinceCheck, CompletableFuture<Void> taken) {}
 
     /** @param handlers runs the handler on another thread */
-    HttpConnection(Occupancy occupancy, Transport transport, Consumer<HttpExchange> handlers) {
+    HttpConnection(Occupancy occupancy, Transport transport, Optional<RefusalNotes> notes, Consumer<HttpExchange> handlers) {
+ this.notes = notes;
         this.occupancy = occupancy;
         this.limits = occupancy.limits();
         this.transport = transport;
@@ -106,6 +108,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
 
     @Override
     public void userEventTriggered(ChannelHandlerContext unused, Object event) {
+        transport
+                .failureOfHandshake(event)
+                .ifPresent(reason -> notes.ifPresent(own -> own.addFailedHandshake(transport.remote(), reason)));
         // A client may close its half after the request, and still read the response.
         if (transport.endsInput(event)) {
             reader.endInput();
@@ -167,7 +172,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         if (!occupancy.canHandleMore(RequestReader.hasBody(head))) {
             throw limits.noHandler();
         }
-        HttpExchange exchange = new HttpExchange(this, context.executor(), head, transport.ends());
+        HttpExchange exchange = new HttpExchange(this, context.executor(), head, transport.ends(), notes);
         if (HttpUtil.is100ContinueExpected(head)) {
             var unused = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -385,6 +390,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     }
 
     private void refuse(HttpRefusal why) {
+        notes.ifPresent(own -> own.add(transport.remote(), "", "", "status " + why.status() + ", " + why.getMessage()));
         if (hasResponse) {
             closeNow();
         } else {

@@ -1,5 +1,7 @@
 package io.ottla.broker.net.http;
 
+import java.nio.charset.StandardCharsets;
+import io.ottla.broker.text.LogText;
 import java.util.Objects;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -39,18 +41,24 @@ public final class HttpExchange {
     private final HttpRequest request;
     private final Transport.Ends ends;
     private final URI uri;
+    private final Optional<RefusalNotes> notes;
     private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
+
+
+    /** Empty until a handler names a user who has logged in. */
+    private String user = "";
 
     private boolean isInParts;
     private boolean isAnswered;
     private long keptBytes;
 
-    HttpExchange(HttpConnection connection, Executor loop, HttpRequest request, Transport.Ends ends)
+    HttpExchange(HttpConnection connection, Executor loop, HttpRequest request, Transport.Ends ends, Optional<RefusalNotes> notes)
             throws HttpRefusal {
         this.connection = connection;
         this.loop = loop;
         this.request = request;
         this.ends = ends;
+        this.notes = notes;
         this.uri = RequestTarget.parse(isProbe() && request.uri().equals("*") ? "/" : request.uri());
     }
 
@@ -104,6 +112,7 @@ public final class HttpExchange {
      * @throws HttpRefusal when this sender has its share of the requests that are handled. A response can follow
      */
     public void chargeTo(Sender sender) throws IOException {
+        user = sender.origin().equals(ends.remote().getAddress().getHostAddress()) ? "" : sender.origin();
         this.<Void>await(done -> connection.chargeTo(sender, done));
     }
 
@@ -193,10 +202,21 @@ public final class HttpExchange {
     }
 
     private void pass(HttpResponse head, byte[] bytes, boolean isLast) throws IOException {
+        if (head != null) {
+            notes.ifPresent(own -> noteIfRefused(own, head.status().code(), bytes));
+        }
         byte[] sent = isHead() ? NOTHING : bytes;
         Part part = new Part(head, sent, Math.max(keptBytes, sent.length), isLast);
         this.<Void>await(taken -> connection.send(part, taken));
         isAnswered = isLast;
+    }
+
+    private void noteIfRefused(RefusalNotes own, int status, byte[] body) {
+        String userAgent = request.headers().get("User-Agent", "");
+        if (own.includes(status, userAgent)) {
+            String text = new String(body, 0, Math.min(body.length, LogText.CHARS_MAX), StandardCharsets.UTF_8);
+            own.add(ends.remote(), user, userAgent, "status " + status + ", " + text.strip());
+        }
     }
 
     /** Runs a step on the port's loop, and waits for its result. */

@@ -58,6 +58,7 @@ public final class HttpPort implements AutoCloseable {
     private final Channel listener;
     private final InetSocketAddress address;
     private volatile Handler handler;
+    private volatile Optional<RefusalNotes> notes = Optional.empty();
 
     /** Answers requests, each on a thread of its own. */
     @FunctionalInterface
@@ -124,6 +125,7 @@ public final class HttpPort implements AutoCloseable {
                         new HttpConnection(
                                 occupancy,
                                 new Transport(channel, tls.isPresent()),
+ notes,
                                 exchange -> threads.execute(() -> exchange.handleBy(handler))));
     }
 
@@ -145,6 +147,11 @@ public final class HttpPort implements AutoCloseable {
     /** The threads of the requests. Closing the port interrupts all their tasks. */
     public ExecutorService threads() {
         return threads;
+    }
+
+    /** Lets the operator hear of the refusals of later connections. */
+    public void noteRefusals(RefusalNotes given) {
+        notes = Optional.of(given);
     }
 
     /** Begins to accept connections. */

@@ -1,5 +1,8 @@
 package io.ottla.broker.net.http;
 
+import javax.net.ssl.SSLException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
@@ -29,6 +32,17 @@ final class Transport {
 
     Ends ends() {
         return new Ends(local, remote, hasTls ? Optional.of(tls().engine().getSession()) : Optional.empty());
+    }
+
+    InetSocketAddress remote() {
+        return remote;
+    }
+
+    /** Returns the reason if the event says that the handshake has failed. A client that only leaves has not failed. */
+    Optional<String> failureOfHandshake(Object event) {
+        return hasTls && event instanceof SslHandshakeCompletionEvent end && end.cause() instanceof SSLException failure
+                ? Optional.of(failure instanceof NotSslRecordException ? "the client does not use TLS" : "" + failure.getMessage())
+                : Optional.empty();
     }
 
     InetAddress client() {

@@ -94,21 +94,25 @@ public final class Nodes {
 
     /** The active controller's view of the metadata log. The broker waits for a controller if there is none. */
     public static DescribeQuorumResponse quorum(BrokerCalls brokers) throws IOException {
+        return quorum(brokers, List.of());
+    }
+
+    private static DescribeQuorumResponse quorum(BrokerCalls brokers, List<RawTaggedField> questions) throws IOException {
         var log = new DescribeQuorumRequest.TopicData()
                 .topicName(TopicNames.METADATA_LOG)
                 .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
         return brokers.ask(
-                BrokerCalls.ANY, new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class);
+                BrokerCalls.ANY, new DescribeQuorumRequest().topics(List.of(log)).unknownTaggedFields(questions), DescribeQuorumResponse.class);
     }
 
     /** Like {@link #quorum}, but empty if no active controller answers in time. */
-    public static Reply<Optional<DescribeQuorumResponse.PartitionData>> activeQuorum(BrokerCalls brokers)
+    public static Reply<Optional<DescribeQuorumResponse.PartitionData>> activeQuorum(BrokerCalls brokers, RawTaggedField... questions)
             throws IOException {
         if (brokers.rights().hidesCluster()) {
             return Reply.of(Optional.empty(), ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), null);
         }
         try {
-            DescribeQuorumResponse answer = quorum(brokers);
+            DescribeQuorumResponse answer = quorum(brokers, List.of(questions));
             var active = answer.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .filter(log -> log.errorCode() == ErrorCode.NONE.code() && log.leaderId() >= 0)

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.control;
 
+import io.ottla.broker.net.Attachments;
 import io.ottla.broker.api.control.OpenedEnvelope.ClientRequest;
 import io.ottla.broker.api.control.OpenedEnvelope.Refused;
 import io.ottla.broker.control.link.ForwardedApis;
@@ -164,7 +165,8 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
             ConnectionInfo broker = envelope.connection();
             return new RequestContext(
                     new ConnectionInfo(
-                            broker.id(), broker.listenerName(), broker.local(), new InetSocketAddress(client, 0)),
+                            broker.id(), broker.listenerName(), broker.local(), new InetSocketAddress(client, 0),
+                            broker.attachments().refusals().map(record -> new Attachments(record, "")).orElseGet(Attachments::new)),
                     principal,
                     header.requestApiVersion(),
                     header.correlationId(),

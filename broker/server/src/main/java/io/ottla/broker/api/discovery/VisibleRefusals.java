@@ -15,10 +15,10 @@ import java.util.List;
  * all, since that user can grant any right anyway. A monitor with Describe on the cluster also learns that the broker has
  * failed, but not for which client.
  */
-final class VisibleRefusals {
+public final class VisibleRefusals {
     private VisibleRefusals() {}
 
-    static List<Tally> of(RequestContext context) {
+    public static List<Tally> of(RequestContext context) {
         List<Tally> all = context.connection()
                 .attachments()
                 .refusals()

@@ -1,5 +1,8 @@
 package io.ottla.broker.api.quorum;
 
+import io.ottla.broker.api.discovery.VisibleRefusals;
+import io.ottla.broker.observe.status.sign.RefusalsField;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -24,7 +27,8 @@ import java.util.function.Supplier;
 
 /**
  * DescribeQuorum, versions 0 to 2: lists the voters and observers of the quorum, and how far each has copied the
- * metadata log. The only quorum is that of {@code __cluster_metadata-0}.
+ * metadata log. The only quorum is that of {@code __cluster_metadata-0}. With a {@link RefusalsField}, a client also
+ * gets the refusals of the active controller, whose own listener it usually cannot reach.
  */
 public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest, DescribeQuorumResponse> {
     private static final int NO_LEADER = -1;
@@ -54,7 +58,10 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
             RequestContext context, DescribeQuorumRequest request, Responder<DescribeQuorumResponse> responder) {
         if (asksForMetadata(request)) {
             QuorumInfo quorum = known.get();
-            responder.send(quorum.isFromLeader() ? described(quorum, context.apiVersion()) : notLeading());
+            List<RawTaggedField> refusals = request.unknownTaggedFields().contains(RefusalsField.question())
+                    ? List.of(RefusalsField.of(VisibleRefusals.of(context)))
+                    : List.of();
+            responder.send(quorum.isFromLeader() ? described(quorum, context.apiVersion(), refusals) : notLeading());
         } else {
             responder.send(unknownPartitions(request));
         }
@@ -84,14 +91,15 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
                         new TopicData().topicName(TopicNames.METADATA_LOG).partitions(List.of(partition))));
     }
 
-    private static DescribeQuorumResponse described(QuorumInfo quorum, int version) {
+    private static DescribeQuorumResponse described(QuorumInfo quorum, int version, List<RawTaggedField> refusals) {
         PartitionData partition = new PartitionData()
                 .partitionIndex(0)
                 .leaderId(quorum.leaderId().orElse(NO_LEADER))
                 .leaderEpoch(quorum.leaderEpoch())
                 .highWatermark(quorum.highWatermark().orElse(-1))
                 .currentVoters(states(quorum.voters(), version))
-                .observers(states(quorum.observers(), version));
+                .observers(states(quorum.observers(), version))
+.unknownTaggedFields(refusals);
         DescribeQuorumResponse response = new DescribeQuorumResponse()
                 .topics(List.of(
                         new TopicData().topicName(TopicNames.METADATA_LOG).partitions(List.of(partition))));

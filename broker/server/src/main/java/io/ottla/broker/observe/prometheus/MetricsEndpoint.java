@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.prometheus;
 
+import io.ottla.broker.net.http.RefusalNotes;
+import io.ottla.broker.refusal.Refusals;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.BindFailure;
@@ -128,6 +130,11 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Lets {@code /readyz?replicas} wait while {@code lack} gives a reason. Only a ready node calls it, on any thread. */
     public void awaitReplicas(Supplier<Optional<String>> lack) {
         uncopied = lack;
+    }
+
+    /** Lets {@code ottla status} name the clients that this port refuses. */
+    public void noteRefusalsIn(Refusals record) {
+        listener.noteRefusals(new RefusalNotes(record, RefusalNotes.Port.METRICS));
     }
 
     public int port() {

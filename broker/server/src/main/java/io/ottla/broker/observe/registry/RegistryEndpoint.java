@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.registry;
 
+import io.ottla.broker.net.http.RefusalNotes;
+import io.ottla.broker.refusal.Refusals;
 import java.net.HttpURLConnection;
 import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.metrics.MetricName;
@@ -60,6 +62,11 @@ public final class RegistryEndpoint implements AutoCloseable {
         this.listener = HttpPort.bind(address, tls);
         this.guard = new RegistryGuard(hosts, address().getAddress().isLoopbackAddress());
         listener.start(this::handle);
+    }
+
+    /** Lets {@code ottla status} name the clients that this port refuses. */
+    public void noteRefusalsIn(Refusals record) {
+        listener.noteRefusals(new RefusalNotes(record, RefusalNotes.Port.REGISTRY));
     }
 
     public InetSocketAddress address() {

@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.status;
 
+import io.ottla.broker.observe.status.sign.RefusalsField;
+import io.ottla.broker.refusal.Tally;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.DescribeQuorumResponse.ReplicaState;
@@ -11,14 +13,19 @@ import java.util.Optional;
  * The controllers that vote, as the active one sees them.
  *
  * @param activeId -1 if no active controller answers. The voters are unknown then
+ * @param refusals the clients that the active controller has lately refused
  */
-public record Quorum(int activeId, List<Voter> voters) {
+public record Quorum(int activeId, List<Voter> voters, List<Tally> refusals) {
     public static final Quorum INACTIVE = new Quorum(-1, List.of());
 
     /** A healthy voter fetches twice a second. */
     private static final long OVERDUE_MS = 1_000;
 
     private static final long SILENT_MS = 5_000;
+
+    public Quorum(int activeId, List<Voter> voters) {
+        this(activeId, voters, List.of());
+    }
 
     public enum State {
         CAUGHT_UP,
@@ -72,7 +79,7 @@ public record Quorum(int activeId, List<Voter> voters) {
                 })
                 .sorted(Comparator.comparingInt(Voter::id))
                 .toList();
-        return new Quorum(answer.leaderId(), voters);
+        return new Quorum(answer.leaderId(), voters, RefusalsField.in(answer.unknownTaggedFields()));
     }
 
     private static boolean observesInstead(ReplicaState voter, long sinceMs, PartitionData answer) {
@@ -90,6 +97,10 @@ public record Quorum(int activeId, List<Voter> voters) {
         return voter.logEndOffset() >= committedOffset || (hasTimes && voter.lastCaughtUpTimestamp() > sinceMs)
                 ? State.CAUGHT_UP
                 : State.BEHIND;
+    }
+
+    Quorum withoutDetails() {
+        return new Quorum(activeId, voters, refusals.stream().map(Tally::withoutDetail).toList());
     }
 
     public boolean isActive() {

@@ -22,19 +22,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Words the refusals of all brokers. Each client gets one finding for each cause, up to a few clients a cause. */
+/** Words the refusals of all brokers, and of the active controller. Each client gets one finding for each cause, up to a few clients a cause. */
 final class RefusalRules {
     static final int CLIENTS_MAX = 3;
 
     private RefusalRules() {}
 
-    /** The refusals of one client for one cause, at all brokers. */
-    private record Refused(Tally newest, long count, Set<Integer> brokers, Set<String> resources) {
-        static Refused of(int brokerId, Tally tally) {
+    /** The refusals of one client for one cause, at all nodes. {@code role} is the word for these nodes. */
+    private record Refused(Tally newest, long count, String role, Set<Integer> nodes, Set<String> resources) {
+        static Refused of(String role, int nodeId, Tally tally) {
             return new Refused(
                     tally,
                     tally.count(),
-                    Set.of(brokerId),
+                    role,
+Set.of(nodeId),
                     tally.latest()
                             .resource()
                             .map(named -> Set.of(named.describe()))
@@ -45,7 +46,8 @@ final class RefusalRules {
             return new Refused(
                     newest.ageMs() <= other.newest.ageMs() ? newest : other.newest,
                     count + other.count,
-                    union(brokers, other.brokers),
+                    role.equals(other.role) ? role : "node",
+union(nodes, other.nodes),
                     union(resources, other.resources));
         }
 
@@ -58,12 +60,16 @@ final class RefusalRules {
 
     static List<Finding> apply(ClusterState state) {
         Map<Cause, Map<String, Refused>> byCause = new EnumMap<>(Cause.class);
-        for (ClusterState.Broker broker : state.brokers()) {
-            for (Tally tally : broker.refusals()) {
+        Map<Integer, List<Tally>> byNode = new LinkedHashMap<>();
+        state.brokers().forEach(broker -> byNode.put(broker.id(), broker.refusals()));
+        state.quorum().ifPresent(quorum -> byNode.putIfAbsent(quorum.activeId(), state.refusalsOfController()));
+        byNode.forEach((id, tallies) -> {
+            String role = state.broker(id).isPresent() ? "broker" : "controller";
+            for (Tally tally : tallies) {
                 byCause.computeIfAbsent(tally.latest().cause(), any -> new LinkedHashMap<>())
-                        .merge(tally.client().describe(), Refused.of(broker.id(), tally), Refused::plus);
+                        .merge(tally.client().describe(), Refused.of(role, id, tally), Refused::plus);
             }
-        }
+        });
         List<Finding> findings = new ArrayList<>();
         for (Map<String, Refused> clients : byCause.values()) {
             List<Refused> shown = clients.values().stream()
@@ -86,7 +92,7 @@ final class RefusalRules {
         String whom = Character.toUpperCase(client.describe().charAt(0))
                 + client.describe().substring(1);
         String sentence = isFailure
-                ? some(refused.count(), "request") + " failed inside " + Words.numbered("broker", refused.brokers())
+                ? some(refused.count(), "request") + " failed inside " + Words.numbered(refused.role(), refused.nodes())
                 : whom + " is refused: " + refusal.cause().reason();
         String others = unnamedClients == 0
                 ? ""
@@ -109,7 +115,7 @@ final class RefusalRules {
                                 + Words.firstOf(
                                         named.describe(), refused.resources().size()) + ". ")
                         .orElse("")
-                + "It happened " + some(refused.count(), "time") + " on " + Words.numbered("broker", refused.brokers())
+                + "It happened " + some(refused.count(), "time") + " on " + Words.numbered(refused.role(), refused.nodes())
                 + ". The last time was " + Words.span(newest.ageMs()) + " ago"
                 + (client.listener().isEmpty() ? "" : ", on listener " + client.listener()) + "."
                 + (client.software().isEmpty() ? "" : " The client's library is " + client.software() + ".")
@@ -119,7 +125,7 @@ final class RefusalRules {
     private static Subject subjectOf(Refused refused) {
         Optional<Refusal.Resource> resource = refused.newest().latest().resource();
         return new Subject(
-                refused.brokers().iterator().next(),
+                refused.nodes().iterator().next(),
                 nameOf(resource, ResourceKind.TOPIC),
                 nameOf(resource, ResourceKind.GROUP));
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * A tagged field of DescribeCluster, by which a client asks a broker for its recent refusals. It goes with a {@link
- * SignsField}. Kafka and earlier releases ignore it. In the response, the field holds:
+ * SignsField}. DescribeQuorum has the same field, for the active controller. Kafka and earlier releases ignore it. In the response, the field holds:
  *
  * <pre>
  *   until the end:

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.status.survey;
 
+import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Broker;
 import io.ottla.broker.observe.status.ClusterState.Group;
@@ -184,7 +185,7 @@ public final class Survey {
             return Optional.empty();
         }
         return askEntry(broker -> {
-            Reply<Optional<PartitionData>> reply = Nodes.activeQuorum(broker);
+            Reply<Optional<PartitionData>> reply = Nodes.activeQuorum(broker, RefusalsField.question());
             if (reply.isForbidden()) {
                 gaps.add(CLUSTER_REFUSED);
             }
