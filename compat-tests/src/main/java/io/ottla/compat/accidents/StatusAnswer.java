@@ -42,6 +42,6 @@ record StatusAnswer(String text) {
 
     /** True if it has seen the whole cluster, and found no more than notes. The note of a refusal outlasts its accident. */
     boolean isAllWell() {
-        return text.startsWith("All is well:") || text.startsWith("The cluster is healthy, but clients have problems");
+        return text.startsWith("All is well:") || text.startsWith("The cluster is healthy, but ");
     }
 }

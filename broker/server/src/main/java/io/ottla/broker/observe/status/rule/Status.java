@@ -62,10 +62,19 @@ public record Status(ClusterState state, List<Finding> findings) {
 
     private Optional<String> onlyClientsFail() {
         String scope = state.gaps().isEmpty() ? "" : " in what you may see";
-        return findings.stream()
-                .filter(finding -> finding.kind() == Kind.CLIENT_REFUSED || finding.kind() == Kind.RECORDS_MISSED)
-                .findFirst()
-                .map(any -> "The cluster is healthy" + scope + ", but clients have problems");
+        boolean hasRunningGroupMissed = has(Kind.RECORDS_MISSED)
+                && state.groups().stream().anyMatch(group -> !group.isEmpty() && group.missed().offsets() > 0);
+        if (has(Kind.CLIENT_REFUSED) || hasRunningGroupMissed) {
+            return Optional.of("The cluster is healthy" + scope + ", but clients have problems");
+        }
+        // Such a group may be abandoned, or may run only at night.
+        return has(Kind.RECORDS_MISSED)
+                ? Optional.of("The cluster is healthy" + scope + ", but a group without members has missed records")
+                : Optional.empty();
+    }
+
+    private boolean has(Kind kind) {
+        return findings.stream().anyMatch(finding -> finding.kind() == kind);
     }
 
     private String allIsWell() {
