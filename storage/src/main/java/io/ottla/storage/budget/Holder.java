@@ -4,7 +4,10 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** What the clients of one {@linkplain Sender#family family} hold of one kind of state. Any thread may call it. */
 final class Holder {
+    private static final int NAME_CHARS_MAX = 100;
+
     private final AtomicReference<Amounts> amounts = new AtomicReference<>(Amounts.NONE);
+    private volatile String latestName = "";
 
     /**
      * @param spentBytes the part of {@code bytes} that was added past the budget's limit
@@ -35,6 +38,16 @@ final class Holder {
         }
     }
 
+    /** Remembers the name of the latest thing that the holder has added to, such as a group. */
+    void noteName(String name) {
+        latestName = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
+    }
+
+    /** Empty for a kind of state whose things have no names. */
+    String latestName() {
+        return latestName;
+    }
+
     Amounts amounts() {
         return amounts.get();
     }
@@ -50,5 +63,6 @@ final class Holder {
     /** Drops the client id, since a {@link Stake} may keep this object for long. */
     void forget() {
         amounts.set(Amounts.NONE);
+        latestName = "";
     }
 }

@@ -94,6 +94,15 @@ final class Holders {
                         .orElseGet(() -> holding(family.getKey(), family.getValue())));
     }
 
+    /** The name of a thing that the largest family has added to. Empty if the things of this kind have no names. */
+    Optional<String> exampleOfLargest() {
+        return amounts()
+                .max(BY_SIZE)
+                .map(family -> byFamily.get(family.getKey()))
+                .map(Holder::latestName)
+                .filter(name -> !name.isEmpty());
+    }
+
     private Holding holding(Sender family, Holder.Amounts amounts) {
         boolean isOneClient = amounts.leadBytes() >= amounts.bytes() / 10 * 9;
         return holding(isOneClient ? new Sender(family.origin(), amounts.leadId()) : family, amounts.bytes());

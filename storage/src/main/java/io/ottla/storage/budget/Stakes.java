@@ -29,6 +29,7 @@ public final class Stakes {
         stake.resize(nowBytes - added);
         if (added > 0) {
             stake.add(account, added);
+            account.holder().noteName(name);
         } else if (nowBytes == 0) {
             byHash.remove(name.hashCode());
         }

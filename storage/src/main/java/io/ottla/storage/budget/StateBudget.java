@@ -171,7 +171,15 @@ public final class StateBudget {
     private String holderSentence() {
         return largestHolding()
                 .map(most -> ". Since the node's start, " + most.holder() + " has added the most: about "
-                        + size(most.bytes()) + " of " + most.kind().words())
+                        + size(most.bytes()) + " of " + most.kind().words() + exampleOf(most.kind()))
+                .orElse("");
+    }
+
+    /** A client chooses the name, and must not be able to forge lines of the log. */
+    private String exampleOf(StateKind kind) {
+        return holders(kind)
+                .exampleOfLargest()
+                .map(name -> ", such as \"" + name.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}\"]", "?") + "\"")
                 .orElse("");
     }
 
@@ -222,7 +230,7 @@ public final class StateBudget {
         }
         if (isTight(now)) {
             if (!hasWarned.get() && hasWarned.compareAndSet(false, true)) {
-                LOG.warn("The node will soon refuse new groups, producers and topics. {}{}", state(), holderSentence());
+                LOG.warn("The node will soon refuse new state. {}{}", state(), holderSentence());
             }
         } else if (hasWarned.get() && now < limitBytes / 100 * CALM_PERCENT) {
             hasWarned.set(false);

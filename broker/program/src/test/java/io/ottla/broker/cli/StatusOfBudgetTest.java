@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.net.LogLines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
@@ -131,7 +132,8 @@ class StatusOfBudgetTest {
     @CsvSource({"true, User:flood", "false, client flood at 127.0.0.1"})
     void othersCreateGroupsBesideAFloodOfGroups(boolean withLogins, String name) throws Exception {
         start(withLogins);
-        try (Admin flood = Admin.create(as("flood"));
+        try (LogLines log = new LogLines(StateBudget.class.getName());
+                Admin flood = Admin.create(as("flood"));
                 Admin shop = Admin.create(as("shop"))) {
             List<String> groups = flood(number -> commit(flood, "f" + number));
 
@@ -141,7 +143,10 @@ class StatusOfBudgetTest {
             assertThat(flood(number -> commit(flood, "more"))).isEmpty();
             assertThat(status(2, "memory-spent"))
                     .containsPattern(name + " has added the most: about \\d+ KiB of groups")
-                    .contains("stop that client. Delete groups that are not in use");
+                    .contains("stop that client. Delete groups that are not in use", "log names one of its groups");
+            assertThat(log.warnings().getFirst())
+                    .containsPattern("KiB of groups, such as \"f\\d+\"")
+                    .doesNotContain("topics");
 
             shop.deleteConsumerGroups(groups).all().get();
             assertThat(status(0, ""))

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.status.rule;
 
+import io.ottla.storage.budget.StateKind;
 import static io.ottla.broker.observe.status.Finding.CONNECTION;
 import static io.ottla.broker.observe.status.Words.some;
 
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 /** The rule for one sign of a broker. */
 record SignRules(int brokerId, Sign sign) {
     private static final String CHECK_STORE = "Check the store's mount, address and permissions.";
+    private static final String TO_FIND_GROUPS = " The broker's log names one of its groups, after 'has added the"
+            + " most'. Look for similar names in 'ottla groups --list'.";
+
     private static final String OR_MORE_HEAP = ", or restart the broker with a larger OTTLA_HEAP, and a larger "
             + StateBudget.KEY + " if you have set it.";
 
@@ -196,7 +200,8 @@ record SignRules(int brokerId, Sign sign) {
                                 + " has added the most: about " + Words.size(most.bytes()) + " of "
                                 + most.kind().words() + ".")
                         .remedy("If that is a mistake, stop that client. "
-                                + most.kind().advice() + OR_MORE_HEAP))
+                                + most.kind().advice() + OR_MORE_HEAP
+                                + (most.kind() == StateKind.GROUPS ? TO_FIND_GROUPS : "")))
                 .orElseGet(() -> finding.because(largest).remedy(use.kind().advice() + OR_MORE_HEAP));
     }
 
