@@ -51,8 +51,12 @@ final class HeapCharge {
     void check() {
         if (claim.keepsOthersWaiting()) {
             hurry();
-        } else if (claim.isWaiting() && ++checks > 1) {
-            wait.report().note(wait.limit()::largestHolder);
+        } else if (claim.isWaiting()) {
+            // A request near the limit may have to outwait a long poll, and the requests behind it need not.
+            claim.letOthersPass();
+            if (++checks > 1) {
+                wait.report().note(wait.limit()::largestHolder);
+            }
             if (checks > Watchdog.PATIENCE_CHECKS && claim.withdraw()) {
                 wait.whenLate().run();
             }

@@ -47,6 +47,11 @@ public final class Claim implements AutoCloseable {
         return state.get() == State.WAITING;
     }
 
+    /** Lets the claims that wait behind this claim, and that fit now, go first. Later claims wait behind it again. */
+    public void letOthersPass() {
+        limit.letOthersPass(this);
+    }
+
     /** Gives up waiting. Returns false, and does nothing, if the claim waits no longer. */
     public boolean withdraw() {
         boolean wasWaiting = state.compareAndSet(State.WAITING, State.ENDED);

@@ -122,8 +122,25 @@ public final class SharedLimit {
         count(claim.sender(), -claim.amount(), place);
         (place == Claim.State.IN_LIMIT ? usedOfLimit : usedOfReserve).addAndGet(-claim.amount());
         if (isAwaited()) {
-            owner.run(this::serveWaiting);
+            owner.run(() -> {
+                if (place == Claim.State.IN_LIMIT) {
+ waiting.moveBack(claim.sender());
+}
+                serveWaiting();
+            });
         }
+    }
+
+    /** Serves the claims that fit as if this claim did not wait. It then waits on. */
+    void letOthersPass(Claim claim) {
+        owner.run(() -> {
+            if (receivers.containsKey(claim)) {
+                waiting.remove(claim);
+                serveWaiting();
+                waiting.add(claim);
+                serveWaiting();
+            }
+        });
     }
 
     /** Removes a claim that was withdrawn. The claims behind it may fit now. */
@@ -140,7 +157,7 @@ public final class SharedLimit {
         return receivers.remove(claim);
     }
 
-    /** No claim overtakes another on the way to the limit, or a large claim could wait for ever. */
+    /** No claim overtakes another unasked on the way to the limit, or a large claim could wait for ever. */
     private void serveWaiting() {
         while (!waiting.isEmpty()) {
             Claim next = waiting.next(origins::of, senders::of);

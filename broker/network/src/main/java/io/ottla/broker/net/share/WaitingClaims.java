@@ -35,6 +35,17 @@ final class WaitingClaims {
         }
     }
 
+    /** Moves a sender and its origin behind the others, since it has just had its turn. */
+    void moveBack(Sender sender) {
+        var senders = byOrigin.get(sender.origin());
+        if (senders != null) {
+            byOrigin.putLast(sender.origin(), senders);
+            if (senders.containsKey(sender)) {
+                senders.putLast(sender, senders.get(sender));
+            }
+        }
+    }
+
     boolean isEmpty() {
         return byOrigin.isEmpty();
     }

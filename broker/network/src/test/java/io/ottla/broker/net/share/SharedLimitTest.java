@@ -65,6 +65,17 @@ class SharedLimitTest {
     }
 
     @Test
+    void aNewcomerWaitsOnlyForTheClaimThatIsHeld() {
+        Claim running = hold(GREEDY, 100);
+        await(GREEDY, 100);
+        Claim late = await(OTHER, 100);
+
+        running.close();
+
+        assertThat(granted).containsExactly(late);
+    }
+
+    @Test
     void newClientIdsGiveAnAddressNoFurtherTurns() {
         Claim first = hold(Sender.withoutLogin("10.0.0.1", "adminclient-0"), 100);
         for (int id = 1; id < 10; id++) {
@@ -73,9 +84,8 @@ class SharedLimitTest {
         Claim late = await(Sender.withoutLogin("10.0.0.2", "adminclient-0"), 100);
 
         first.close();
-        granted.getFirst().close();
 
-        assertThat(granted).hasSize(2).endsWith(late);
+        assertThat(granted).containsExactly(late);
     }
 
     @Test
