@@ -136,6 +136,9 @@ class CostlyRoutesTest {
                 tookMs,
                 seen.stream().map(Witness.Seen::slowestMs).toList());
         assertThat(seen).flatMap(Witness.Seen::failures).isEmpty();
+        if (row.route().equals("POST /reset")) {
+            assertThat(statuses).containsOnlyKeys("200");
+        }
     }
 
     private static List<Supplier<String>> requestsToRegistry(Row row) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.testing.steer;
 
+import io.ottla.broker.testing.call.SharedRuns;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.testing.FaultPlan;
 import io.ottla.broker.testing.GroupControl;
@@ -22,6 +23,9 @@ public final class Steering implements OttlaControl {
     private final FaultBook faults;
     private final Brokers brokers;
     private final List<SteeredBroker> steered;
+
+    /** Resets that ran side by side would each delete everything, and slow each other until all exceed their time. */
+    private final SharedRuns resets = new SharedRuns(this::emptyCluster);
 
     public Steering(List<? extends Member> members, FaultBook faults) {
         this.faults = faults;
@@ -92,6 +96,10 @@ public final class Steering implements OttlaControl {
     @Override
     public void reset() {
         clearFaults();
+        resets.run();
+    }
+
+    private void emptyCluster() {
         Map<SteeredBroker, Future<?>> returns = new LinkedHashMap<>();
         steered.forEach(broker -> returns.put(broker, broker.beginReturn()));
         returns.forEach(SteeredBroker::awaitReturn);
