@@ -100,6 +100,8 @@ final class Api {
     private final Metrics metrics;
     private final Recorder history;
     private final Writes writes;
+    private final Copies copies;
+    private final Copies.Copy copy;
     private final Watch watch;
     private final StartPage startPage;
     private final SharedAnswers shared;
@@ -128,7 +130,8 @@ final class Api {
         this.history = own.history();
         this.writes = writes;
         this.clockMs = clockMs;
-        Copies.Copy copy = copies.newCopy(this::forgetSurvey);
+        this.copies = copies;
+        this.copy = copies.newCopy(this::forgetSurvey);
         this.startPage = new StartPage(home, findings, this::mayRead, copy::isCut, threads, clockMs);
         this.watch = new Watch(home, own.metrics(), threads, clockMs, copy);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
@@ -240,6 +243,9 @@ final class Api {
     private byte[] groupPage(String address, String name) throws Exception {
         View view = watch.view();
         checkSight(view.snapshot().groups().containsKey(name), client -> Inquiries.checkGroup(client, name));
+        if (copy.isCut() && !view.snapshot().groups().containsKey(name)) {
+            return asked(address, client -> group(new LoneGroup(client, copies).within(view, name), name));
+        }
         return seen(view, address, seen -> group(seen, name));
     }
 

@@ -97,8 +97,6 @@ final class GroupCensus implements AutoCloseable {
 
     /** Describes the groups that these brokers coordinate. The groups of a broker that does not answer are left out. */
     Found take(long nowMs, List<Integer> brokers, Map<String, Snapshot.Topic> topics) {
-        Map<Uuid, String> names = new HashMap<>();
-        topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
         Map<String, Snapshot.Group> groups = new TreeMap<>();
         missing = "";
         ages.begin(nowMs);
@@ -110,7 +108,7 @@ final class GroupCensus implements AutoCloseable {
         }
         for (int broker : brokers) {
             try {
-                describe(broker, names, topics, groups);
+                describe(broker, copy.list(() -> list(broker)), topics, groups);
             } catch (Copies.NoRoomException | SkippedAnswerException e) {
                 missing = copy.noRoom().getMessage();
             } catch (IOException e) {
@@ -118,6 +116,16 @@ final class GroupCensus implements AutoCloseable {
             }
         }
         return new Found(withChanges(nowMs, groups), missing);
+    }
+
+    /** Describes one group, without asking for the list of all groups. */
+    Map<String, Snapshot.Group> takeOne(long nowMs, int coordinator, Groups.Listed group, Map<String, Snapshot.Topic> topics)
+            throws IOException {
+        Map<String, Snapshot.Group> groups = new TreeMap<>();
+        ages.begin(nowMs);
+        obstacles.begin(nowMs);
+        describe(coordinator, List.of(group), topics, groups);
+        return withChanges(nowMs, groups);
     }
 
     private static <T> T available(Reply<T> reply) throws IOException {
@@ -128,11 +136,12 @@ final class GroupCensus implements AutoCloseable {
 
     /** Adds the groups of a broker. The share groups come last, so the others stay if their offsets are late. */
     private void describe(
-            int broker, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics, Map<String, Snapshot.Group> groups)
+            int broker, List<Groups.Listed> listed, Map<String, Snapshot.Topic> topics, Map<String, Snapshot.Group> groups)
             throws IOException {
+        Map<Uuid, String> names = new HashMap<>();
+        topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
         Map<String, List<GroupMembers.Member>> members = new HashMap<>();
         Map<String, Groups.Listed> sharing = new TreeMap<>();
-        List<Groups.Listed> listed = copy.list(() -> list(broker));
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, listed)) {
             refused.addAll(client.rights().hiddenGroups(some));
             members.putAll(members(broker, some, topics));

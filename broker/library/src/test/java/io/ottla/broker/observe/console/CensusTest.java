@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,6 +111,32 @@ class CensusTest {
                 assertThat(cut.groupsMissing()).contains("without members", "OTTLA_HEAP");
                 assertThat(copy.isCut()).isTrue();
                 assertThat(large.take(1_000).groups()).hasSize(21);
+            }
+        }
+    }
+
+    @Test
+    void aGroupThatIsLeftOutIsLookedUpForItsPage() throws Exception {
+        try (Ottla broker = Ottla.start()) {
+            Traffic.produce(broker);
+            Traffic.commit(broker, "idle", 0);
+            for (int index = 0; index < 20; index++) {
+                Traffic.commit(broker, "x".repeat(500) + index, 0);
+            }
+            Copies copies = new Copies(1 << 20, () -> 0);
+            Copies.Copy copy = copies.newCopy();
+
+            try (Census small = new Census(home(broker), copy);
+                    ClusterClient client = new ClusterClient(home(broker))) {
+                View cut = new View(copy.gather(() -> small.take(1_000)), List.of(), List.of(), "");
+                LoneGroup lookUp = new LoneGroup(client, copies);
+
+                assertThat(cut.snapshot().groups()).isEmpty();
+                assertThat(Pages.group(lookUp.within(cut, "idle"), "idle").toBytes())
+                        .asString(StandardCharsets.UTF_8)
+                        .contains("\"type\":\"classic\"", "\"state\":\"Empty\"", "\"lag\":1");
+                assertThatThrownBy(() -> Pages.group(lookUp.within(cut, "none"), "none"))
+                        .hasMessage("there is no group none");
             }
         }
     }
