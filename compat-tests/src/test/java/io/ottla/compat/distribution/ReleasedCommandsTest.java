@@ -44,33 +44,58 @@ class ReleasedCommandsTest {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])(--[a-z][a-z-]*|-\\w\\b)");
     private static final Pattern VARIABLE = Pattern.compile("(?m)(?<=^  )OTTLA_\\w+");
 
+    private static final String GAP = "gap ";
+
+    /** Only {@link #main} reads these words, from the refusal of an unknown kind. */
     private static final Pattern KINDS_OF_GAPS = Pattern.compile("(?<=the kinds are )[a-z-]+(,\\s+[a-z-]+)*");
 
     /** Writes the list of the installation that {@code -Dottla.home} names to the file in the argument. */
     public static void main(String[] arguments) throws IOException {
-        Files.write(Path.of(arguments[0]), names());
+        Set<String> names = names();
+        found(KINDS_OF_GAPS, run("mirror", "promote", "old", "--accept", "nothing").errors())
+                .flatMap(Pattern.compile(",\\s+")::splitAsStream)
+                .forEach(kind -> names.add(GAP + kind));
+        Files.write(Path.of(arguments[0]), names);
     }
 
     @Test
     void eachCommandAndOptionStillExists() throws IOException {
         Set<String> present = names();
 
+
+        assertThat(released()).filteredOn(name -> !name.startsWith(GAP) && !present.contains(name)).isEmpty();
+    }
+
+    /** A command checks its options before it prints its help. The made-up kind shows that a missing kind is noticed. */
+    @Test
+    void eachKindOfGapIsStillAccepted() throws IOException {
+        List<String> kinds = released().stream()
+                .filter(name -> name.startsWith(GAP))
+                .map(name -> name.substring(GAP.length()))
+                .toList();
+
+        for (String command : List.of("mirror promote old", "backup create --path=x", "backup restore --path=x")) {
+            String accepting = command + " --accept " + String.join(",", kinds);
+            ToolResult known = run((accepting + " --help").split(" ", -1));
+            assertThat(known.exitCode()).as("%s", known).isZero();
+            assertThat(run((accepting + ",made-up --help").split(" ", -1)).exitCode()).isEqualTo(2);
+        }
+    }
+
+    private static List<String> released() throws IOException {
+        List<String> names = new ArrayList<>();
         for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0")) {
-            try (InputStream text = getClass().getResourceAsStream("/distribution/commands-" + release + ".txt")) {
-                assertThat(new String(text.readAllBytes(), UTF_8).lines().filter(name -> !present.contains(name)))
-                        .isEmpty();
+            try (InputStream text = ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-" + release + ".txt")) {
+                names.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());
             }
         }
+        return names;
     }
 
     private static Set<String> names() {
         Set<String> names = new TreeSet<>();
         found(VARIABLE, ottla("--help")).forEach(name -> names.add("variable " + name));
         candidates("status", "--ignore").forEach(kind -> names.add("finding " + kind));
-        String refusal = run("mirror", "promote", "old", "--accept", "nothing").errors();
-        found(KINDS_OF_GAPS, refusal)
-                .flatMap(Pattern.compile(",\\s+")::splitAsStream)
-                .forEach(kind -> names.add("gap " + kind));
         for (String command : candidates()) {
             names.add("ottla " + command);
             boolean hasOwnOptions = !TOOL.matcher(command).matches() && !command.equals("help");

@@ -1,5 +1,17 @@
 package io.ottla.compat.mistakes;
 
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import java.nio.ByteBuffer;
+import java.io.DataInputStream;
 import static io.ottla.compat.mistakes.SecuredBroker.PASSWORD;
 import static io.ottla.compat.mistakes.SecuredBroker.with;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -210,7 +222,7 @@ class ClientMistakesTest {
             var other = with(settings, "client.id", "robin", key, RoundRobinAssignor.class.getName());
             assertThatThrownBy(() -> consume(other)).isInstanceOf(KafkaException.class);
 
-            note("\"robin\"", "group \"mixed\"", "[roundrobin]", key);
+            note("\"robin\"", "group \"mixed\"", "[roundrobin]", "[range]", key);
             try (Consumer<String, String> second = subscribed(with(settings, "client.id", "robin"))) {
                 Await.until(() -> {
                     first.poll(Duration.ofMillis(100));
@@ -254,6 +266,16 @@ class ClientMistakesTest {
             });
         }
         note("\"sloth\"", "keeps leaving its group", "max.poll.interval.ms");
+
+        try (Consumer<String, String> consumer = subscribed(with(settings, "max.poll.interval.ms", 600_000))) {
+            Clients.poll(consumer, 1);
+            String memberEpoch = consumer.groupMetadata().toString();
+            // This command takes longer than the former interval.
+            note("\"sloth\"");
+            consumer.commitSync();
+            consumer.poll(Duration.ZERO);
+            assertThat(consumer.groupMetadata()).hasToString(memberEpoch);
+        }
     }
 
     @Test
@@ -274,7 +296,7 @@ class ClientMistakesTest {
         var settings = with(broker.plain(), "client.id", "cinema", "max.request.size", 3_000_000);
         send(with(settings, "acks", "0"), film);
 
-        note("\"cinema\"", "topic \"films\"", "the request has 2000", "Raise the topic's max.message.bytes");
+        note("\"cinema\"", "topic \"films\"", "the batch has 2000", "Raise the topic's max.message.bytes");
         var raise = new AlterConfigOp(new ConfigEntry("max.message.bytes", "3000000"), AlterConfigOp.OpType.SET);
         try (Admin admin = Clients.admin(broker.target)) {
             var topic = new ConfigResource(ConfigResource.Type.TOPIC, "films");
@@ -325,7 +347,7 @@ class ClientMistakesTest {
 
     /** Old libraries, such as lua-resty-kafka 0.07, send version 1 of Produce without asking for the versions. */
     @Test
-    void aProducerIsTooOldAndTheLogNamesIt() throws IOException {
+    void aProducerIsTooOldAndTheLogNamesIt() throws Exception {
         String clientId = "nginx\u001b[2J";
         try (Socket socket = new Socket("localhost", broker.port)) {
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -343,5 +365,26 @@ class ClientMistakesTest {
                 .singleElement()
                 .asString()
                 .contains(" WARN ", "Update the client's library");
+
+        assertThat(errorOfProduceByKafka21(clientId)).isEqualTo(Errors.NONE);
+    }
+
+    /** Sends a record in version 7 of Produce, as a library for Kafka 2.1 does. */
+    private static Errors errorOfProduceByKafka21(String clientId) throws IOException {
+        short version = 7;
+        var partition = new ProduceRequestData.PartitionProduceData()
+                .setRecords(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[] {1})));
+        var data = new ProduceRequestData().setAcks((short) 1).setTimeoutMs(60_000);
+        data.topicData().add(new ProduceRequestData.TopicProduceData().setName(TOPIC).setPartitionData(List.of(partition)));
+        var header = new RequestHeader(ApiKeys.PRODUCE, version, clientId, 8);
+        ByteBuffer request = new ProduceRequest(data, version).serializeWithHeader(header);
+        try (Socket socket = new Socket("localhost", broker.port)) {
+            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+            out.writeInt(request.remaining());
+            out.write(Utils.toArray(request));
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            var response = AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header);
+            return response.errorCounts().keySet().iterator().next();
+        }
     }
 }
