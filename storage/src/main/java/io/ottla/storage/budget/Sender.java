@@ -28,6 +28,11 @@ public record Sender(String origin, String clientId) {
         return new Sender(principal, "");
     }
 
+    /** A topic's settings decide how many segments it has, so the topic holds them, and no client. */
+    public static Sender ofTopic(String name) {
+        return new Sender("topic " + name, "");
+    }
+
     public static Sender withoutLogin(String address, String clientId) {
         return new Sender(address, clientId.substring(0, Math.min(clientId.length(), CLIENT_ID_LENGTH_MAX)));
     }

@@ -48,6 +48,17 @@ public final class Stake {
         }
     }
 
+    /** Notes the thing's new size. Growth is charged to {@code holder}, who gets no share of a reserve by that. */
+    public void resize(Account account, long nowBytes, Sender.Source holder) {
+        if (nowBytes <= sizeBytes) {
+            resize(nowBytes);
+            return;
+        }
+        account.chargeTo(holder);
+        add(account, nowBytes - sizeBytes);
+        account.endCharging();
+    }
+
     /** Notes that the account's present sender has removed something. That comes from its own claim, as far as it goes. */
     public void remove(Account account, long bytes) {
         long nowBytes = sizeBytes - bytes;

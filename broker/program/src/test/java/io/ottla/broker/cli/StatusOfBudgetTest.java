@@ -128,6 +128,26 @@ class StatusOfBudgetTest {
         }
     }
 
+    @Test
+    void theTopicWithTheMostSegmentsIsNamed() throws Exception {
+        start(false);
+        try (Admin admin = Admin.create(as("shop"));
+                var producer = new KafkaProducer<>(as("shop"), new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("shreds", 1, (short) 1).configs(Map.of("segment.ms", "1"))))
+                    .all()
+                    .get();
+            long nowMs = System.currentTimeMillis();
+            for (int segment = 0; segment < 880; segment++) {
+                var unused = producer.send(new ProducerRecord<>("shreds", 0, nowMs + 10L * segment, "", ""));
+                producer.flush();
+            }
+        }
+
+        assertThat(status(1, "memory-short"))
+                .containsPattern("topic shreds has added the most: about \\d+ KiB of segments")
+                .doesNotContain("stop that client");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, User:flood", "false, client flood at 127.0.0.1"})
     void othersCreateGroupsBesideAFloodOfGroups(boolean withLogins, String name) throws Exception {

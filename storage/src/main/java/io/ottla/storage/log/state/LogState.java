@@ -118,7 +118,7 @@ public final class LogState {
             // Recovery may have rebuilt index files, which are not on disk yet.
             segments.all().forEach(LogSegment::noteIndexesUnforced);
         }
-        segments.countIn(environment.budget());
+        segments.countIn(environment.budget(), partition.topic());
     }
 
     /**

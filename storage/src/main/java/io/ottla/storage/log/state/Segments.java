@@ -1,5 +1,7 @@
 package io.ottla.storage.log.state;
 
+import io.ottla.storage.budget.Sender;
+import io.ottla.storage.budget.Stake;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateBudget;
@@ -23,11 +25,17 @@ public final class Segments {
     /** Null unless the log is open. */
     private Account account;
 
+    private String topic;
+
+    /** Null until the log gains a segment, since most logs of a wide node never do. */
+    private Stake stake;
+
     /** Null until the totals are needed, and again after a truncation. */
     private ClosedSegments closed;
 
     /** Counts the segments against a budget until they are {@linkplain #close closed}. */
-    void countIn(StateBudget budget) {
+    void countIn(StateBudget budget, String topic) {
+        this.topic = topic;
         account = budget.open(StateKind.SEGMENTS);
         account.setStored(heapBytes());
     }
@@ -43,12 +51,18 @@ public final class Segments {
 
     private void recount() {
         if (account != null) {
+            stake = stake == null ? new Stake(account.bytes()) : stake;
+            stake.resize(account, heapBytes(), () -> Sender.ofTopic(topic));
             account.set(heapBytes());
         }
     }
 
     /** Closes the files of all segments, and gives their heap back to the budget. */
     public void close() {
+        if (stake != null) {
+            stake.resize(0);
+            stake = null;
+        }
         if (account != null) {
             account.set(0);
             account = null;

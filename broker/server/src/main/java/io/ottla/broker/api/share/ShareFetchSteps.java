@@ -110,7 +110,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
 
     private void run(ShareSession session, ShardTurn turn) {
         update(session);
-        if (!call.sessions().keep(session)) {
+        if (!call.sessions().keep(session, call.context())) {
             refuseAfterWait(turn);
             return;
         }

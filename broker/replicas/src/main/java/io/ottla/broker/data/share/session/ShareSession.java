@@ -1,5 +1,6 @@
 package io.ottla.broker.data.share.session;
 
+import io.ottla.storage.budget.Stake;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.storage.budget.HeapBytes;
@@ -16,7 +17,7 @@ public final class ShareSession {
     public static final int FINAL_EPOCH = -1;
 
     /** Without its ids and partitions. */
-    private static final int EMPTY_BYTES = 400;
+    private static final int EMPTY_BYTES = 450;
 
     private static final int PARTITION_BYTES = 100;
     /** The hash table keeps its size when partitions are forgotten. */
@@ -30,6 +31,8 @@ public final class ShareSession {
     private int peakSize;
     /** The heap that {@link ShareSessions} has counted for this session. */
     private long countedBytes;
+
+    private final Stake stake = new Stake(0);
 
     private volatile boolean isOpen = true;
 
@@ -45,6 +48,10 @@ public final class ShareSession {
 
     public String memberId() {
         return memberId;
+    }
+
+    Stake stake() {
+        return stake;
     }
 
     ConnectionInfo connection() {

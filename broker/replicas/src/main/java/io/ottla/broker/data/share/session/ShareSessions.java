@@ -1,5 +1,6 @@
 package io.ottla.broker.data.share.session;
 
+import io.ottla.storage.budget.Sender;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.storage.budget.Account;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ public final class ShareSessions {
      * Counts a session against the budget, after a request has opened or changed it. If there is no room, ends the
      * session and returns false.
      */
-    public boolean keep(ShareSession session) {
+    public boolean keep(ShareSession session, Sender.Source client) {
         long moreBytes = session.isOpen() ? session.heapBytes() - session.countedBytes() : 0;
         boolean hasRoom = session.countedBytes() == 0
                 ? account.admitsNew(moreBytes)
@@ -70,6 +71,7 @@ public final class ShareSessions {
             end(session);
             return false;
         }
+        session.stake().resize(account, session.countedBytes() + moreBytes, client);
         count(session, moreBytes);
         return true;
     }
@@ -81,6 +83,7 @@ public final class ShareSessions {
 
     private void close(ShareSession session) {
         session.close();
+        session.stake().resize(0);
         count(session, -session.countedBytes());
     }
 

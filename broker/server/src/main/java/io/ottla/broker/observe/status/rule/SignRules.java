@@ -199,7 +199,7 @@ record SignRules(int brokerId, Sign sign) {
                 .map(most -> finding.because(largest + " Since the broker's start, " + most.holder()
                                 + " has added the most: about " + Words.size(most.bytes()) + " of "
                                 + most.kind().words() + ".")
-                        .remedy("If that is a mistake, stop that client. "
+                        .remedy((most.kind() == StateKind.SEGMENTS ? "" : "If that is a mistake, stop that client. ")
                                 + most.kind().advice() + OR_MORE_HEAP
                                 + (most.kind() == StateKind.GROUPS ? TO_FIND_GROUPS : "")))
                 .orElseGet(() -> finding.because(largest).remedy(use.kind().advice() + OR_MORE_HEAP));
