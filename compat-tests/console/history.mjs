@@ -35,20 +35,23 @@ async function pointAtValues (page, fits) {
   const { x, y, width } = await page.locator('.history .chart').boundingBox()
   const at = minutesAgo => ({ x: x + width * (119 - 2 * minutesAgo) / 119, y: y + 20 })
   await page.mouse.move(at(25).x, at(25).y)
-  await page.locator('.tip', { hasText: 'no data' }).waitFor()
+  await reads(page, 'no data')
+  const chart = await page.locator('.history .chart').boundingBox()
+  ok((await page.locator('.tip').boundingBox()).y >= chart.y + chart.height, 'the tip covers no value')
   await page.mouse.move(0, 0)
   await page.locator('.tip').waitFor({ state: 'detached' })
 
   const touch = await page.context().newCDPSession(page)
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [at(10)] })
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-  await page.locator('.tip', { hasText: '10,000 records' }).waitFor()
+  await reads(page, '10,000 records')
   await fits(page, 'history-group', '.history')
 
   await page.getByRole('button', { name: 'Last day' }).click()
   await page.locator('.history .amount', { hasText: '1.5M' }).waitFor()
   await plot.press('ArrowLeft')
-  await page.locator('.tip', { hasText: /\d\d:\d[05] to \d\d:\d[05]5,000 records/ }).waitFor()
+  await page.locator('.tip', { hasText: /\d\d:\d[05] to \d\d:\d[05]/ }).waitFor()
+  await reads(page, /^5,000 records/)
   await fits(page, 'history-day', '.history')
 }
 

@@ -153,12 +153,12 @@ class Graph {
 
   cursor () {
     const x = this.x(this.index)
-    // On the left, the tip also has the room of the axis.
-    const isOnLeft = this.index > 0.35 * this.lastIndex
+    const isOnLeft = this.index > this.lastIndex / 2
     return h('svg', { class: 'cursor' }, this.isPointed && [h('line', { x1: x, x2: x, y2: '100%' }),
       this.lines.map(({ values, kind }) => values[this.index] !== null && h('circle', { class: `of-${kind}`, cx: x, cy: this.y(values[this.index]), r: 4 })),
-      this.pointer.title === this.title && h('svg', { x }, h('foreignObject', { x: isOnLeft ? -208 : 8, width: 200, height: 90 },
-        h('div', { class: isOnLeft ? 'tip left' : 'tip' }, quiet(this.timeText()), this.lines.map(line => h('strong', null, line.name && `${line.name} `, this.valueText(line))))))])
+      // The tip lies on the time axis, where it covers no value. The caption has the values.
+      this.pointer.title === this.title && h('svg', { x, y: '100%' }, h('foreignObject', { x: isOnLeft ? -196 : -4, y: 2, width: 200, height: 30 },
+        h('div', { class: isOnLeft ? 'tip left' : 'tip' }, this.timeText())))])
   }
 
   show () {
