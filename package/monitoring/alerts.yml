@@ -517,5 +517,5 @@ groups:
         annotations:
           summary: "The state of {{ $labels.instance }} takes {{ $value | humanizePercentage }} of its budget"
           description: >-
-            At 100 %, the node refuses new groups, producers and topics. The label "kind" of ottla_state_bytes shows what
+            At 100 %, the node refuses new state, above all of the largest kind. The label "kind" of ottla_state_bytes shows what
             has grown. See "When the budget is spent" in docs/limits.md.

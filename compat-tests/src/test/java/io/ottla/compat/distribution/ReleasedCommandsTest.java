@@ -52,7 +52,9 @@ class ReleasedCommandsTest {
     /** Writes the list of the installation that {@code -Dottla.home} names to the file in the argument. */
     public static void main(String[] arguments) throws IOException {
         Set<String> names = names();
-        found(KINDS_OF_GAPS, run("mirror", "promote", "old", "--accept", "nothing").errors())
+        found(
+                        KINDS_OF_GAPS,
+                        run("mirror", "promote", "old", "--accept", "nothing").errors())
                 .flatMap(Pattern.compile(",\\s+")::splitAsStream)
                 .forEach(kind -> names.add(GAP + kind));
         Files.write(Path.of(arguments[0]), names);
@@ -62,8 +64,9 @@ class ReleasedCommandsTest {
     void eachCommandAndOptionStillExists() throws IOException {
         Set<String> present = names();
 
-
-        assertThat(released()).filteredOn(name -> !name.startsWith(GAP) && !present.contains(name)).isEmpty();
+        assertThat(released())
+                .filteredOn(name -> !name.startsWith(GAP) && !present.contains(name))
+                .isEmpty();
     }
 
     /** A command checks its options before it prints its help. The made-up kind shows that a missing kind is noticed. */
@@ -78,14 +81,16 @@ class ReleasedCommandsTest {
             String accepting = command + " --accept " + String.join(",", kinds);
             ToolResult known = run((accepting + " --help").split(" ", -1));
             assertThat(known.exitCode()).as("%s", known).isZero();
-            assertThat(run((accepting + ",made-up --help").split(" ", -1)).exitCode()).isEqualTo(2);
+            assertThat(run((accepting + ",made-up --help").split(" ", -1)).exitCode())
+                    .isEqualTo(2);
         }
     }
 
     private static List<String> released() throws IOException {
         List<String> names = new ArrayList<>();
         for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0")) {
-            try (InputStream text = ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-" + release + ".txt")) {
+            try (InputStream text =
+                    ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-" + release + ".txt")) {
                 names.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());
             }
         }

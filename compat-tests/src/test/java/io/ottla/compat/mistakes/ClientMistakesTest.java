@@ -1,17 +1,5 @@
 package io.ottla.compat.mistakes;
 
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
-import java.nio.ByteBuffer;
-import java.io.DataInputStream;
 import static io.ottla.compat.mistakes.SecuredBroker.PASSWORD;
 import static io.ottla.compat.mistakes.SecuredBroker.with;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.testkit.Await;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,12 +34,22 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -375,7 +375,8 @@ class ClientMistakesTest {
         var partition = new ProduceRequestData.PartitionProduceData()
                 .setRecords(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[] {1})));
         var data = new ProduceRequestData().setAcks((short) 1).setTimeoutMs(60_000);
-        data.topicData().add(new ProduceRequestData.TopicProduceData().setName(TOPIC).setPartitionData(List.of(partition)));
+        data.topicData()
+                .add(new ProduceRequestData.TopicProduceData().setName(TOPIC).setPartitionData(List.of(partition)));
         var header = new RequestHeader(ApiKeys.PRODUCE, version, clientId, 8);
         ByteBuffer request = new ProduceRequest(data, version).serializeWithHeader(header);
         try (Socket socket = new Socket("localhost", broker.port)) {

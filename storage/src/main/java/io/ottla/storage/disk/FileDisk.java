@@ -1,10 +1,5 @@
 package io.ottla.storage.disk;
 
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.FileAttribute;
-import java.util.Set;
-import java.util.EnumSet;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.File;
 import java.io.IOException;
@@ -21,9 +16,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -63,7 +63,8 @@ public final class FileDisk implements Disk {
         if (WINDOWS) {
             return forThisSystem();
         }
-        var ofFiles = PosixFilePermissions.fromString(PosixFilePermissions.toString(ofFolders).replace('x', '-'));
+        var ofFiles = PosixFilePermissions.fromString(
+                PosixFilePermissions.toString(ofFolders).replace('x', '-'));
         return new FileDisk(
                 PageCache.UNKNOWN,
                 new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(ofFiles)},
@@ -101,7 +102,12 @@ public final class FileDisk implements Disk {
                         case WRITE -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
                         case CREATE ->
                             FileChannel.open(
-                                    file, EnumSet.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE), ofFiles);
+                                    file,
+                                    EnumSet.of(
+                                            StandardOpenOption.READ,
+                                            StandardOpenOption.WRITE,
+                                            StandardOpenOption.CREATE),
+                                    ofFiles);
                     });
         } catch (IOException refused) {
             throw translated(mode == Mode.READ ? "read" : "write", file, refused);

@@ -1,7 +1,5 @@
 package io.ottla.wire.api;
 
-import io.ottla.wire.message.DescribeQuorumResponse;
-import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.AlterPartitionRequest;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
@@ -14,6 +12,8 @@ import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
+import io.ottla.wire.message.DescribeQuorumRequest;
+import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
@@ -98,7 +98,12 @@ public final class PrivateTags {
     public static final int GIVE_UP = 15_040;
 
     /** Asks a broker, or the active controller, for the clients that it has refused. */
-    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class, DescribeQuorumRequest.class, DescribeQuorumResponse.PartitionData.class})
+    @CarriedBy({
+        DescribeClusterRequest.class,
+        DescribeClusterResponse.class,
+        DescribeQuorumRequest.class,
+        DescribeQuorumResponse.PartitionData.class
+    })
     public static final int REFUSALS = 15_050;
 
     /** Asks a broker for the traffic, sizes and lags that the history of a console keeps. */

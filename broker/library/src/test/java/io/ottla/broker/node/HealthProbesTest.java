@@ -7,8 +7,12 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
+import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** All four HTTP ports respond to the probes of load balancers and of shell scripts. */
 @Timeout(120)
 class HealthProbesTest {
-    private static List<Integer> ports;
+    private static final Map<Port, Integer> NUMBERS = new EnumMap<>(Port.class);
     private static Ottla broker;
 
     enum Port {
@@ -37,7 +41,7 @@ class HealthProbesTest {
         }
 
         String responseTo(String request) throws IOException {
-            try (Socket socket = new Socket("127.0.0.1", ports.get(ordinal()))) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), NUMBERS.get(this))) {
                 socket.getOutputStream().write(request.getBytes(ISO_8859_1));
                 socket.shutdownOutput();
                 return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
@@ -47,10 +51,11 @@ class HealthProbesTest {
 
     @BeforeAll
     static void start() {
-        ports = FreePorts.pick(Port.values().length);
+        Iterator<Integer> free = FreePorts.pick(Port.values().length).iterator();
         Settings.Builder settings = Settings.builder().listen("127.0.0.1", 0).temporaryData();
         for (Port port : Port.values()) {
-            settings.set(port.key, "127.0.0.1:" + ports.get(port.ordinal()));
+            NUMBERS.put(port, free.next());
+            settings.set(port.key, "127.0.0.1:" + NUMBERS.get(port));
         }
         broker = Ottla.start(settings.build());
     }
@@ -64,13 +69,15 @@ class HealthProbesTest {
     @EnumSource
     void theDefaultCheckOfHaproxyPasses(Port port) throws IOException {
         assertThat(port.responseTo("OPTIONS / HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200");
-        assertThat(port.responseTo("OPTIONS " + port.path + " HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200");
+        assertThat(port.responseTo("OPTIONS " + port.path + " HTTP/1.0\r\n\r\n"))
+                .startsWith("HTTP/1.1 200");
     }
 
     @ParameterizedTest
     @EnumSource
     void aProbeFromAShellPasses(Port port) throws IOException {
-        assertThat(port.responseTo("GET " + port.path + " HTTP/1.1 \nHost: localhost\n\n")).startsWith("HTTP/1.1 200");
+        assertThat(port.responseTo("GET " + port.path + " HTTP/1.1 \nHost: localhost\n\n"))
+                .startsWith("HTTP/1.1 200");
         assertThat(port.responseTo("GET /" + port.path + " HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200");
     }
 
@@ -80,7 +87,8 @@ class HealthProbesTest {
         for (String start : List.of("OPTIONS / HTTP/1.0\r\n", "GET //localhost/ HTTP/1.0\n")) {
             assertThat(port.responseTo(start + "Host: other.example\r\n\r\n")).startsWith("HTTP/1.1 421");
         }
-        assertThat(port.responseTo("GET http://other.example/ HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 421");
+        assertThat(port.responseTo("GET http://other.example/ HTTP/1.0\r\n\r\n"))
+                .startsWith("HTTP/1.1 421");
     }
 
     @ParameterizedTest

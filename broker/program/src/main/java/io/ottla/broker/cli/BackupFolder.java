@@ -31,7 +31,8 @@ record BackupFolder(Path root) {
 
     /** Returns a warning if all users can reach the records, as after a run of release 1.3.0. */
     Optional<String> warning() {
-        return Stream.of(root, root.resolve(RunId.PACKS)).allMatch(each -> has(each, PosixFilePermission.OTHERS_EXECUTE))
+        return Stream.of(root, root.resolve(RunId.PACKS))
+                        .allMatch(each -> has(each, PosixFilePermission.OTHERS_EXECUTE))
                 ? Optional.of("All users of this machine may be able to read the backup's records. Run: chmod -R o-rwx "
                         + ShellWord.of(root.toString()))
                 : Optional.empty();

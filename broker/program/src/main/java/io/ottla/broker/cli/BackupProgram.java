@@ -1,6 +1,5 @@
 package io.ottla.broker.cli;
 
-import io.ottla.storage.object.StoreSettings;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
@@ -19,6 +18,7 @@ import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoreSettings;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
 import java.io.IOException;
@@ -108,7 +108,8 @@ final class BackupProgram extends ClientCommand {
                 store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
             default -> store -> list(store, parsed);
         };
-        try (ObjectStore objects = folder.map(own -> own.open(random)).orElseGet(() -> ObjectStores.open(place.store(), random));
+        try (ObjectStore objects =
+                        folder.map(own -> own.open(random)).orElseGet(() -> ObjectStores.open(place.store(), random));
                 ExecutorService background = Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name("backup-store").daemon().factory())) {
             Supplier<BackupStore> fresh = () -> new BackupStore(objects, place.prefix(), job(background));

@@ -44,7 +44,8 @@ class BackupPermissionsTest extends TwoBackupSites {
     @Test
     void aDirectoryThatIsSharedWithItsGroupStaysShared() throws IOException {
         Path probe = Files.createFile(old.folder.resolve("umask"));
-        String ofGroup = PosixFilePermissions.toString(Files.getPosixFilePermissions(probe)).substring(3, 6);
+        String ofGroup = PosixFilePermissions.toString(Files.getPosixFilePermissions(probe))
+                .substring(3, 6);
         Files.delete(probe);
         chmod(old.folder, "rwxrwxr-x");
 

@@ -26,7 +26,8 @@ class MirrorBackupTest {
         source.create("orders", Map.of());
         source.send("orders", "first");
         mirrorCommand("start", "old", "--topics", "orders");
-        Await.until(() -> mirror.site.admin.listTopics().names().get().contains("orders") && mirror.site.end("orders") == 1);
+        Await.until(() ->
+                mirror.site.admin.listTopics().names().get().contains("orders") && mirror.site.end("orders") == 1);
     }
 
     @AfterEach

@@ -1,10 +1,10 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.net.LogLines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
 import io.ottla.storage.budget.StateBudget;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,6 +9,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,12 +52,13 @@ class StatusOfRefusalsTest {
     private String status(String... options) {
         List<String> all = new ArrayList<>(List.of(options));
         all.add(ANY_DISK);
-        return StatusRun.of(site.broker.bootstrapServers(), all.toArray(String[]::new)).output();
+        return StatusRun.of(site.broker.bootstrapServers(), all.toArray(String[]::new))
+                .output();
     }
 
     /** Sends some bytes, and waits until the port has responded and closed the connection. */
     private static void send(int port, String bytes) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
             socket.shutdownOutput();
             byte[] unused = socket.getInputStream().readAllBytes();
@@ -78,7 +80,8 @@ class StatusOfRefusalsTest {
         start(Map.of());
         try (var first = member(RangeAssignor.class);
                 var second = member(RoundRobinAssignor.class)) {
-            Await.until(() -> first.poll(Duration.ofMillis(20)).isEmpty() && !first.assignment().isEmpty());
+            Await.until(() -> first.poll(Duration.ofMillis(20)).isEmpty()
+                    && !first.assignment().isEmpty());
             assertThatThrownBy(() -> second.poll(Duration.ofMinutes(1)))
                     .isInstanceOf(InconsistentGroupProtocolException.class);
 
@@ -130,7 +133,9 @@ class StatusOfRefusalsTest {
         send(ports.get(1), "POST /api/topics HTTP/1.0\r\n\r\n");
         assertThat(status()).contains("All is well");
 
-        send(ports.get(0), "POST /subjects/a/versions HTTP/1.0\r\nUser-Agent: curl/8\r\nContent-Type: text/plain\r\n\r\n");
+        send(
+                ports.get(0),
+                "POST /subjects/a/versions HTTP/1.0\r\nUser-Agent: curl/8\r\nContent-Type: text/plain\r\n\r\n");
         send(ports.get(1), "GET / HTTP/1.0\r\nHost: proxy.example\r\n\r\n");
         send(ports.get(2), "\0\0\0\17\0\22\0\0");
 
@@ -154,10 +159,14 @@ class StatusOfRefusalsTest {
                 .set("listeners", "CONTROLLER://127.0.0.1:" + port)
                 .build())) {
             start(Map.of(
-                    MirrorSites.Site.CLUSTER_ID, clusterId,
-                    "process.roles", "broker",
-                    "controller.listener.names", "CONTROLLER",
-                    "controller.quorum.voters", voters));
+                    MirrorSites.Site.CLUSTER_ID,
+                    clusterId,
+                    "process.roles",
+                    "broker",
+                    "controller.listener.names",
+                    "CONTROLLER",
+                    "controller.quorum.voters",
+                    voters));
 
             send(port, "GET / HTTP/1.0\r\n\r\n");
 

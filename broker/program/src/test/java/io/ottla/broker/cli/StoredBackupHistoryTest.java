@@ -116,7 +116,8 @@ class StoredBackupHistoryTest {
         SavedStock stock =
                 Point.parse(Files.readAllBytes(points.getLast())).outline().stock();
 
-        assertThat(stock.gaps()).filteredOn(Gap::spoilsPoint)
+        assertThat(stock.gaps())
+                .filteredOn(Gap::spoilsPoint)
                 .map(Gap::name)
                 .containsExactlyInAnyOrder("denied-topic:hidden", "denied-group:billing");
         assertThat(stock.neededIds())

@@ -1,9 +1,9 @@
 package io.ottla.storage.log.state;
 
-import io.ottla.storage.budget.Sender;
-import io.ottla.storage.budget.Stake;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.Sender;
+import io.ottla.storage.budget.Stake;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.segment.LogSegment;

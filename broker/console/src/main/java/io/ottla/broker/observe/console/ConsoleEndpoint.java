@@ -1,12 +1,10 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.net.http.RefusalNotes;
-import io.ottla.broker.refusal.Refusals;
-import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.http.HttpPort;
 import io.ottla.broker.net.http.HttpRefusal;
+import io.ottla.broker.net.http.RefusalNotes;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
@@ -16,8 +14,10 @@ import io.ottla.broker.observe.console.request.Weight;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.KnownHosts;
+import io.ottla.broker.observe.web.Startup;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.refusal.Refusals;
 import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;

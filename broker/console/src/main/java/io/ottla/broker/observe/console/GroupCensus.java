@@ -119,8 +119,8 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /** Describes one group, without asking for the list of all groups. */
-    Map<String, Snapshot.Group> takeOne(long nowMs, int coordinator, Groups.Listed group, Map<String, Snapshot.Topic> topics)
-            throws IOException {
+    Map<String, Snapshot.Group> takeOne(
+            long nowMs, int coordinator, Groups.Listed group, Map<String, Snapshot.Topic> topics) throws IOException {
         Map<String, Snapshot.Group> groups = new TreeMap<>();
         ages.begin(nowMs);
         obstacles.begin(nowMs);
@@ -136,7 +136,10 @@ final class GroupCensus implements AutoCloseable {
 
     /** Adds the groups of a broker. The share groups come last, so the others stay if their offsets are late. */
     private void describe(
-            int broker, List<Groups.Listed> listed, Map<String, Snapshot.Topic> topics, Map<String, Snapshot.Group> groups)
+            int broker,
+            List<Groups.Listed> listed,
+            Map<String, Snapshot.Topic> topics,
+            Map<String, Snapshot.Group> groups)
             throws IOException {
         Map<Uuid, String> names = new HashMap<>();
         topics.values().forEach(topic -> names.put(topic.id(), topic.name()));

@@ -1,11 +1,11 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
-import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Reply;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,8 @@ record LoneGroup(ClusterClient client, Copies copies) {
     private Optional<Groups.Listed> find(int coordinator, String name) throws IOException {
         var members = new GroupMembers(client, coordinator, ConsumerMetadata::assignment);
         for (String type : TYPES) {
-            Reply<GroupMembers.Group> reply = members.describe(type, List.of(name)).getFirst();
+            Reply<GroupMembers.Group> reply =
+                    members.describe(type, List.of(name)).getFirst();
             if (reply.isOk() && !reply.value().state().equals("Dead")) {
                 return Optional.of(new Groups.Listed(name, type, reply.value().state()));
             }

@@ -116,8 +116,7 @@ public final class ControlEndpoint implements AutoCloseable {
 
     private Answer answer(HttpExchange exchange, ListingTurn turn) throws IOException {
         if (!hosts.contain(exchange.host())) {
-            return Answer.error(
-                    421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.host()));
+            return Answer.error(421, "The name in Host is unknown here. " + KnownHosts.adviceFor(exchange.host()));
         }
         String site = exchange.header("Sec-Fetch-Site");
         if (exchange.header("Origin") != null || (site != null && !site.equals("none"))) {

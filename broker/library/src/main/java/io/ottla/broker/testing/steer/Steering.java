@@ -1,6 +1,5 @@
 package io.ottla.broker.testing.steer;
 
-import io.ottla.broker.testing.call.SharedRuns;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.testing.FaultPlan;
 import io.ottla.broker.testing.GroupControl;
@@ -8,6 +7,7 @@ import io.ottla.broker.testing.OttlaControl;
 import io.ottla.broker.testing.StoredRecord;
 import io.ottla.broker.testing.TopicControl;
 import io.ottla.broker.testing.call.Patience;
+import io.ottla.broker.testing.call.SharedRuns;
 import io.ottla.broker.testing.call.WrongArgumentException;
 import io.ottla.broker.testing.fault.FaultBook;
 import io.ottla.broker.testing.run.Member;

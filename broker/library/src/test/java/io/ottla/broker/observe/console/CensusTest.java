@@ -1,6 +1,5 @@
 package io.ottla.broker.observe.console;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -24,8 +24,9 @@ class SharedRunsTest {
         });
         Thread first = Thread.startVirtualThread(runs::run);
         Await.until(() -> begun.get() == 1);
-        List<Thread> later =
-                Stream.generate(() -> Thread.startVirtualThread(runs::run)).limit(200).toList();
+        List<Thread> later = Stream.generate(() -> Thread.startVirtualThread(runs::run))
+                .limit(200)
+                .toList();
         Await.until(() -> later.stream().allMatch(caller -> caller.getState() == Thread.State.WAITING));
 
         ends.release(1 + later.size());

@@ -76,8 +76,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
     private record Offer(Part part, long sinceCheck, CompletableFuture<Void> taken) {}
 
     /** @param handlers runs the handler on another thread */
-    HttpConnection(Occupancy occupancy, Transport transport, Optional<RefusalNotes> notes, Consumer<HttpExchange> handlers) {
- this.notes = notes;
+    HttpConnection(
+            Occupancy occupancy, Transport transport, Optional<RefusalNotes> notes, Consumer<HttpExchange> handlers) {
+        this.notes = notes;
         this.occupancy = occupancy;
         this.limits = occupancy.limits();
         this.transport = transport;

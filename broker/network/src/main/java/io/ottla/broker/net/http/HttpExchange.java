@@ -1,8 +1,5 @@
 package io.ottla.broker.net.http;
 
-import java.nio.charset.StandardCharsets;
-import io.ottla.broker.text.LogText;
-import java.util.Objects;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -10,12 +7,15 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.ottla.broker.net.http.ResponseSender.Part;
+import io.ottla.broker.text.LogText;
 import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -44,7 +44,6 @@ public final class HttpExchange {
     private final Optional<RefusalNotes> notes;
     private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
 
-
     /** Empty until a handler names a user who has logged in. */
     private String user = "";
 
@@ -52,7 +51,12 @@ public final class HttpExchange {
     private boolean isAnswered;
     private long keptBytes;
 
-    HttpExchange(HttpConnection connection, Executor loop, HttpRequest request, Transport.Ends ends, Optional<RefusalNotes> notes)
+    HttpExchange(
+            HttpConnection connection,
+            Executor loop,
+            HttpRequest request,
+            Transport.Ends ends,
+            Optional<RefusalNotes> notes)
             throws HttpRefusal {
         this.connection = connection;
         this.loop = loop;

@@ -125,7 +125,7 @@ public final class HttpPort implements AutoCloseable {
                         new HttpConnection(
                                 occupancy,
                                 new Transport(channel, tls.isPresent()),
- notes,
+                                notes,
                                 exchange -> threads.execute(() -> exchange.handleBy(handler))));
     }
 

@@ -1,6 +1,5 @@
 package io.ottla.broker.net.http;
 
-import io.netty.handler.codec.http.HttpUtil;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,6 +10,7 @@ import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -280,7 +280,10 @@ final class RequestReader {
                 return line;
             }
             hasIrregularLine = true;
-            return Unpooled.buffer(end - start + 2).writeBytes(line, end - start).writeByte('\r').writeByte('\n');
+            return Unpooled.buffer(end - start + 2)
+                    .writeBytes(line, end - start)
+                    .writeByte('\r')
+                    .writeByte('\n');
         }
 
         private static boolean isBlank(byte next) {

@@ -1,16 +1,16 @@
 package io.ottla.broker.net.http;
 
-import javax.net.ssl.SSLException;
-import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
 /** The socket of a connection, and its TLS if it has any. Used by the port's loop. */
@@ -41,7 +41,10 @@ final class Transport {
     /** Returns the reason if the event says that the handshake has failed. A client that only leaves has not failed. */
     Optional<String> failureOfHandshake(Object event) {
         return hasTls && event instanceof SslHandshakeCompletionEvent end && end.cause() instanceof SSLException failure
-                ? Optional.of(failure instanceof NotSslRecordException ? "the client does not use TLS" : "" + failure.getMessage())
+                ? Optional.of(
+                        failure instanceof NotSslRecordException
+                                ? "the client does not use TLS"
+                                : "" + failure.getMessage())
                 : Optional.empty();
     }
 

@@ -124,8 +124,8 @@ public final class SharedLimit {
         if (isAwaited()) {
             owner.run(() -> {
                 if (place == Claim.State.IN_LIMIT) {
- waiting.moveBack(claim.sender());
-}
+                    waiting.moveBack(claim.sender());
+                }
                 serveWaiting();
             });
         }

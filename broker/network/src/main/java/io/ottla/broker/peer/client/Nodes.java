@@ -97,17 +97,20 @@ public final class Nodes {
         return quorum(brokers, List.of());
     }
 
-    private static DescribeQuorumResponse quorum(BrokerCalls brokers, List<RawTaggedField> questions) throws IOException {
+    private static DescribeQuorumResponse quorum(BrokerCalls brokers, List<RawTaggedField> questions)
+            throws IOException {
         var log = new DescribeQuorumRequest.TopicData()
                 .topicName(TopicNames.METADATA_LOG)
                 .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
         return brokers.ask(
-                BrokerCalls.ANY, new DescribeQuorumRequest().topics(List.of(log)).unknownTaggedFields(questions), DescribeQuorumResponse.class);
+                BrokerCalls.ANY,
+                new DescribeQuorumRequest().topics(List.of(log)).unknownTaggedFields(questions),
+                DescribeQuorumResponse.class);
     }
 
     /** Like {@link #quorum}, but empty if no active controller answers in time. */
-    public static Reply<Optional<DescribeQuorumResponse.PartitionData>> activeQuorum(BrokerCalls brokers, RawTaggedField... questions)
-            throws IOException {
+    public static Reply<Optional<DescribeQuorumResponse.PartitionData>> activeQuorum(
+            BrokerCalls brokers, RawTaggedField... questions) throws IOException {
         if (brokers.rights().hidesCluster()) {
             return Reply.of(Optional.empty(), ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), null);
         }

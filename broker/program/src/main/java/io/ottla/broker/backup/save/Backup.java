@@ -154,7 +154,12 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         }
         Draft draft = new Draft(run, store, base, topics, access, stock);
         forbidden.forEach(draft::lack);
-        draft.addGaps(new MirrorCheck(brokers, job(), survey.mirrorSources(), order.selection().accepted()).run());
+        draft.addGaps(new MirrorCheck(
+                        brokers,
+                        job(),
+                        survey.mirrorSources(),
+                        order.selection().accepted())
+                .run());
         // A run that copies all records anew has an empty base.
         Point last = base.outline().stock().isTaken() || !base.topics().isEmpty()
                 ? base
@@ -193,7 +198,8 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
             String unwatched = Gap.Kind.UNWATCHED.id();
             if (!order.selection().accepted().contains(unwatched)) {
                 job().problem("the point is saved, but the cluster cannot watch the age of this backup: "
-                        + failure.getMessage() + ". If 'ottla backup list --max-age' watches it, add: --accept " + unwatched);
+                        + failure.getMessage() + ". If 'ottla backup list --max-age' watches it, add: --accept "
+                        + unwatched);
             }
         }
     }

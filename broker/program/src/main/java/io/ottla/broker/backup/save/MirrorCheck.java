@@ -1,15 +1,15 @@
 package io.ottla.broker.backup.save;
 
-import io.ottla.broker.observe.status.Words;
-import io.ottla.storage.TopicPartition;
-import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.broker.observe.status.Names;
+import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,11 +59,12 @@ record MirrorCheck(BrokerCalls brokers, Job job, Map<String, String> sources, Se
             }
             for (var partition : topic.partitions()) {
                 var name = new TopicPartition(topic.name(), partition.partitionIndex());
-                PartitionReport report =
-                        byLeader.computeIfAbsent(partition.leaderId(), this::reportsOf).get(name);
-                reasonOf(report).ifPresent(reason -> reasonsBySource
-                        .computeIfAbsent(sources.get(topic.name()), first -> new TreeMap<>())
-                        .putIfAbsent(topic.name(), name + ": " + reason));
+                PartitionReport report = byLeader.computeIfAbsent(partition.leaderId(), this::reportsOf)
+                        .get(name);
+                reasonOf(report)
+                        .ifPresent(reason -> reasonsBySource
+                                .computeIfAbsent(sources.get(topic.name()), first -> new TreeMap<>())
+                                .putIfAbsent(topic.name(), name + ": " + reason));
             }
         }
         List<Gap> gaps = new ArrayList<>();

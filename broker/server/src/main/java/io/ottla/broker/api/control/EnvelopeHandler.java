@@ -1,6 +1,5 @@
 package io.ottla.broker.api.control;
 
-import io.ottla.broker.net.Attachments;
 import io.ottla.broker.api.control.OpenedEnvelope.ClientRequest;
 import io.ottla.broker.api.control.OpenedEnvelope.Refused;
 import io.ottla.broker.control.link.ForwardedApis;
@@ -11,6 +10,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.PermittedCall;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.Attachments;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
@@ -165,8 +165,14 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
             ConnectionInfo broker = envelope.connection();
             return new RequestContext(
                     new ConnectionInfo(
-                            broker.id(), broker.listenerName(), broker.local(), new InetSocketAddress(client, 0),
-                            broker.attachments().refusals().map(record -> new Attachments(record, "")).orElseGet(Attachments::new)),
+                            broker.id(),
+                            broker.listenerName(),
+                            broker.local(),
+                            new InetSocketAddress(client, 0),
+                            broker.attachments()
+                                    .refusals()
+                                    .map(record -> new Attachments(record, ""))
+                                    .orElseGet(Attachments::new)),
                     principal,
                     header.requestApiVersion(),
                     header.correlationId(),

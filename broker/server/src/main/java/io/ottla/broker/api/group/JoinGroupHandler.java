@@ -1,20 +1,20 @@
 package io.ottla.broker.api.group;
 
-import io.ottla.broker.dispatch.RequestRefusals;
-import io.ottla.controller.access.ResourceKind;
-import io.ottla.broker.refusal.Cause;
-import io.ottla.broker.refusal.Refusal;
 import io.ottla.broker.coordinator.group.part.GroupProtocols;
-import java.util.List;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.RequestRefusals;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.refusal.Cause;
+import io.ottla.broker.refusal.Refusal;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.JoinGroupResponse;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,9 +51,7 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupRe
                 request.groupId(),
                 request,
                 new GroupRequests.Answering<>(
-                        JoinGroupResponse.class,
-                        error -> failed(context, request, error),
-                        answer -> {
+                        JoinGroupResponse.class, error -> failed(context, request, error), answer -> {
                             noteMismatch(context, request, answer);
                             responder.send(forVersion(context, answer));
                         }));

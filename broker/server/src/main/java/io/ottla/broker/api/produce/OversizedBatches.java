@@ -1,10 +1,10 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.controller.access.ResourceKind;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.RequestRefusals;
 import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Refusal;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import java.util.List;
@@ -27,7 +27,8 @@ final class OversizedBatches {
                 boolean isSplit = acks != 0
                         && batch.sentRecords() > 1
                         && context.connection().attachments().software().name().equals(JAVA_CLIENT);
-                var topic = new Refusal.Resource(ResourceKind.TOPIC, batch.partition().topic());
+                var topic = new Refusal.Resource(
+                        ResourceKind.TOPIC, batch.partition().topic());
                 String detail = "the batch has " + batch.sentBytes() + " bytes (Produce gets MESSAGE_TOO_LARGE)";
                 RequestRefusals.add(
                         context,

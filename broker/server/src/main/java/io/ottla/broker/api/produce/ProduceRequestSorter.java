@@ -155,7 +155,9 @@ final class ProduceRequestSorter {
                 incoming.target(),
                 topic.id(),
                 bytes.remaining(),
-                bytes.remaining() < RecordBatch.HEADER_SIZE ? 0 : RecordBatch.at(bytes, bytes.position()).recordCount(),
+                bytes.remaining() < RecordBatch.HEADER_SIZE
+                        ? 0
+                        : RecordBatch.at(bytes, bytes.position()).recordCount(),
                 admission,
                 BatchSequence.of(bytes),
                 transaction(incoming));

@@ -1,17 +1,17 @@
 package io.ottla.broker.api.quorum;
 
 import io.ottla.broker.api.discovery.VisibleRefusals;
-import io.ottla.broker.observe.status.sign.RefusalsField;
-import io.ottla.wire.io.RawTaggedField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
@@ -99,7 +99,7 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
                 .highWatermark(quorum.highWatermark().orElse(-1))
                 .currentVoters(states(quorum.voters(), version))
                 .observers(states(quorum.observers(), version))
-.unknownTaggedFields(refusals);
+                .unknownTaggedFields(refusals);
         DescribeQuorumResponse response = new DescribeQuorumResponse()
                 .topics(List.of(
                         new TopicData().topicName(TopicNames.METADATA_LOG).partitions(List.of(partition))));

@@ -1,12 +1,12 @@
 package io.ottla.broker.observe.prometheus;
 
-import io.ottla.broker.net.http.RefusalNotes;
-import io.ottla.broker.refusal.Refusals;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.http.HttpPort;
+import io.ottla.broker.net.http.RefusalNotes;
+import io.ottla.broker.refusal.Refusals;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;

@@ -53,7 +53,16 @@ public record ClusterState(
     /** This state without the keys of records, and without details of refusals, which may quote records or logins. */
     public ClusterState withoutKeys() {
         List<Broker> blank = brokers.stream().map(Broker::withoutContent).toList();
-        return new ClusterState(takenAtMs, clusterId, blank, quorum.map(Quorum::withoutDetails), topics, groups, transactions, durability, gaps);
+        return new ClusterState(
+                takenAtMs,
+                clusterId,
+                blank,
+                quorum.map(Quorum::withoutDetails),
+                topics,
+                groups,
+                transactions,
+                durability,
+                gaps);
     }
 
     /** The refusals of the active controller. There are none if it is also a broker, which tells them itself. */

@@ -100,7 +100,8 @@ public record Quorum(int activeId, List<Voter> voters, List<Tally> refusals) {
     }
 
     Quorum withoutDetails() {
-        return new Quorum(activeId, voters, refusals.stream().map(Tally::withoutDetail).toList());
+        return new Quorum(
+                activeId, voters, refusals.stream().map(Tally::withoutDetail).toList());
     }
 
     public boolean isActive() {

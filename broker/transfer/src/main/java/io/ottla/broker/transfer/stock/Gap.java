@@ -91,8 +91,8 @@ public record Gap(String name, List<String> topics, String sentence, String advi
                         FSYNC,
                         DENIED_TOPIC,
                         DENIED_GROUP,
- MIRROR_BEHIND,
- UNWATCHED -> false;
+                        MIRROR_BEHIND,
+                        UNWATCHED -> false;
             };
         }
     }

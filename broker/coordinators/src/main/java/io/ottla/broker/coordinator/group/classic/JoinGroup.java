@@ -1,7 +1,5 @@
 package io.ottla.broker.coordinator.group.classic;
 
-import io.ottla.broker.coordinator.group.part.GroupProtocols;
-import io.ottla.wire.message.JoinGroupResponse;
 import io.ottla.broker.coordinator.group.classic.state.ClassicEvent;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroup;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroupRecords;
@@ -9,10 +7,12 @@ import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.classic.state.ClassicMember;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Request;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupProtocols;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.JoinGroupRequest;
+import io.ottla.wire.message.JoinGroupResponse;
 import java.util.Optional;
 
 /**
@@ -75,7 +75,8 @@ final class JoinGroup {
             ClassicGroup group = draft.group();
             group.generation()
                     .protocolType()
-                    .ifPresent(type -> GroupProtocols.addTo(refusal, type, group.roster().commonProtocols()));
+                    .ifPresent(type ->
+                            GroupProtocols.addTo(refusal, type, group.roster().commonProtocols()));
             return draft.reply(refusal);
         }
         return joining.isNew() ? newMember.decide(draft, joining) : knownMember.decide(draft, joining);

@@ -1,6 +1,5 @@
 package io.ottla.broker.coordinator.group.consumer;
 
-import io.ottla.broker.coordinator.group.part.GroupProtocols;
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.consumer.change.ClassicPartitions;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
@@ -18,6 +17,7 @@ import io.ottla.broker.coordinator.group.consumer.state.MigrationPolicy;
 import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupProtocols;
 import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.wire.api.ErrorCode;
@@ -68,8 +68,12 @@ final class ClassicJoins {
         Optional<ErrorCode> refusal = check(group, request);
         if (refusal.isPresent()) {
             JoinGroupResponse response = refusalOf(refusal.get(), NO_MEMBER_ID, version);
-            if (refusal.get() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL && group.classicMembers().size() > 0) {
-                GroupProtocols.addTo(response, ConsumerGroupPart.PROTOCOL_TYPE, group.classicMembers().commonProtocols());
+            if (refusal.get() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL
+                    && group.classicMembers().size() > 0) {
+                GroupProtocols.addTo(
+                        response,
+                        ConsumerGroupPart.PROTOCOL_TYPE,
+                        group.classicMembers().commonProtocols());
             }
             return CoordinatorDecision.reply(response);
         }

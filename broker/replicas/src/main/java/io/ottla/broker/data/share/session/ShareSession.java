@@ -1,9 +1,9 @@
 package io.ottla.broker.data.share.session;
 
-import io.ottla.storage.budget.Stake;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.storage.budget.HeapBytes;
+import io.ottla.storage.budget.Stake;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.ottla.broker.data.share.session;
 
-import io.ottla.storage.budget.Sender;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.Sender;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

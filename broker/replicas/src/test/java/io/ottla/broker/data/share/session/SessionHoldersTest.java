@@ -23,8 +23,10 @@ class SessionHoldersTest {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         var connection = new ConnectionInfo(1, "OUTSIDE", address, address);
         for (int member = 0; member < 10; member++) {
-            ShareSession session = sessions.open("jobs", "member-" + member, connection).orElseThrow();
-            assertThat(sessions.keep(session, () -> Sender.ofUser("User:flood"))).isTrue();
+            ShareSession session =
+                    sessions.open("jobs", "member-" + member, connection).orElseThrow();
+            assertThat(sessions.keep(session, () -> Sender.ofUser("User:flood")))
+                    .isTrue();
         }
 
         assertThat(budget.largestHolding()).contains(new Holding(StateKind.SESSIONS, "User:flood", budget.usedBytes()));

@@ -29,7 +29,12 @@ public record StatusJson(CommandLines commands) {
                 .put("findings", status.findings(), this::finding)
                 .put("notSeen", state.gaps(), StatusJson::gap)
                 .put("brokers", state.brokers(), StatusJson::broker);
-        state.quorum().ifPresentOrElse(quorum -> json.put("quorum", quorum(quorum).put("refusals", state.refusalsOfController(), StatusJson::refusal)), () -> json.putNull("quorum"));
+        state.quorum()
+                .ifPresentOrElse(
+                        quorum -> json.put(
+                                "quorum",
+                                quorum(quorum).put("refusals", state.refusalsOfController(), StatusJson::refusal)),
+                        () -> json.putNull("quorum"));
         return json.put("topics", state.topics().size())
                 .put("partitions", state.partitions().count())
                 .put("groups", state.groups().size())

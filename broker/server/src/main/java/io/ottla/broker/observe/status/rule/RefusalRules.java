@@ -35,7 +35,7 @@ final class RefusalRules {
                     tally,
                     tally.count(),
                     role,
-Set.of(nodeId),
+                    Set.of(nodeId),
                     tally.latest()
                             .resource()
                             .map(named -> Set.of(named.describe()))
@@ -47,7 +47,7 @@ Set.of(nodeId),
                     newest.ageMs() <= other.newest.ageMs() ? newest : other.newest,
                     count + other.count,
                     role.equals(other.role) ? role : "node",
-union(nodes, other.nodes),
+                    union(nodes, other.nodes),
                     union(resources, other.resources));
         }
 
@@ -115,7 +115,8 @@ union(nodes, other.nodes),
                                 + Words.firstOf(
                                         named.describe(), refused.resources().size()) + ". ")
                         .orElse("")
-                + "It happened " + some(refused.count(), "time") + " on " + Words.numbered(refused.role(), refused.nodes())
+                + "It happened " + some(refused.count(), "time") + " on "
+                + Words.numbered(refused.role(), refused.nodes())
                 + ". The last time was " + Words.span(newest.ageMs()) + " ago"
                 + (client.listener().isEmpty() ? "" : ", on listener " + client.listener()) + "."
                 + (client.software().isEmpty() ? "" : " The client's library is " + client.software() + ".")

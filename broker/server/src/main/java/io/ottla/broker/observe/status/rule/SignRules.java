@@ -1,6 +1,5 @@
 package io.ottla.broker.observe.status.rule;
 
-import io.ottla.storage.budget.StateKind;
 import static io.ottla.broker.observe.status.Finding.CONNECTION;
 import static io.ottla.broker.observe.status.Words.some;
 
@@ -14,6 +13,7 @@ import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -200,7 +200,8 @@ record SignRules(int brokerId, Sign sign) {
                                 + " has added the most: about " + Words.size(most.bytes()) + " of "
                                 + most.kind().words() + ".")
                         .remedy((most.kind() == StateKind.SEGMENTS ? "" : "If that is a mistake, stop that client. ")
-                                + most.kind().advice() + OR_MORE_HEAP
+                                + most.kind().advice()
+                                + OR_MORE_HEAP
                                 + (most.kind() == StateKind.GROUPS ? TO_FIND_GROUPS : "")))
                 .orElseGet(() -> finding.because(largest).remedy(use.kind().advice() + OR_MORE_HEAP));
     }

@@ -63,7 +63,8 @@ public record Status(ClusterState state, List<Finding> findings) {
     private Optional<String> onlyClientsFail() {
         String scope = state.gaps().isEmpty() ? "" : " in what you may see";
         boolean hasRunningGroupMissed = has(Kind.RECORDS_MISSED)
-                && state.groups().stream().anyMatch(group -> !group.isEmpty() && group.missed().offsets() > 0);
+                && state.groups().stream()
+                        .anyMatch(group -> !group.isEmpty() && group.missed().offsets() > 0);
         if (has(Kind.CLIENT_REFUSED) || hasRunningGroupMissed) {
             return Optional.of("The cluster is healthy" + scope + ", but clients have problems");
         }

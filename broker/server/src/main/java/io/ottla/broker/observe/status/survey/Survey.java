@@ -1,6 +1,5 @@
 package io.ottla.broker.observe.status.survey;
 
-import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Broker;
 import io.ottla.broker.observe.status.ClusterState.Group;
@@ -9,6 +8,7 @@ import io.ottla.broker.observe.status.ClusterState.Topic;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;

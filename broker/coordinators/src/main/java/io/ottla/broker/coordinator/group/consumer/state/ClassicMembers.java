@@ -1,7 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
-import java.util.List;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
