@@ -63,6 +63,22 @@ class LauncherTest {
         assertThat(version.text()).as(version.toString()).contains("Using " + collector);
     }
 
+    @ParameterizedTest
+    @CsvSource({"org.apache.kafka.tools.GetOffsetShell", "kafka.tools.GetOffsetShell"})
+    void kafkaRunClassRunsTheToolWithThatClass(String mainClass) {
+        ToolResult help = launch("A=b", "kafka-run-class.sh", mainClass, "--help");
+
+        assertThat(help.errors()).as(help.toString()).contains("--topic-partitions");
+    }
+
+    @Test
+    void kafkaRunClassRefusesAClassOfNoTool() {
+        ToolResult refused = launch("A=b", "kafka-run-class", "com.example.Main");
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.errors()).contains("com.example.Main is none of them");
+    }
+
     @Test
     void helpNeedsNeitherJavaNorABuild() {
         ToolResult help = launch("OTTLA_JAVA_HOME=/none", "--help");
