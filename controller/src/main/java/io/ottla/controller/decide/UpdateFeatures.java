@@ -11,6 +11,7 @@ import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * <p>The level of {@code kraft.version} can only rise from 0 to 1. At level 1, the voters are in the metadata log
  * instead of the settings.
  *
+ * @param updates if a feature has several updates, the last one counts, as in Kafka
  * @param validateOnly checks the request and writes nothing
  */
 public record UpdateFeatures(List<Update> updates, boolean validateOnly) implements Command<UpdateFeatures.Done> {
@@ -45,7 +47,9 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
     public record Done() {}
 
     public UpdateFeatures {
-        updates = List.copyOf(updates);
+        Map<String, Update> byFeature = new LinkedHashMap<>();
+        updates.forEach(update -> byFeature.put(update.feature(), update));
+        updates = List.copyOf(byFeature.values());
     }
 
     @Override

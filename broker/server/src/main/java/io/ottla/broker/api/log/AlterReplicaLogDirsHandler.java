@@ -74,9 +74,7 @@ public final class AlterReplicaLogDirsHandler
             TopicPartition partition = orders.get(i).partition();
             topics.computeIfAbsent(partition.topic(), name -> new AlterReplicaLogDirTopicResult().topicName(name))
                     .partitions()
-                    .add(new AlterReplicaLogDirPartitionResult()
-                            .partitionIndex(partition.partition())
-                            .errorCode(taken.get(i).code()));
+                    .add(result(partition.partition(), taken.get(i)));
         }
         return new AlterReplicaLogDirsResponse().results(new ArrayList<>(topics.values()));
     }
@@ -84,7 +82,20 @@ public final class AlterReplicaLogDirsHandler
     @Override
     public Optional<AlterReplicaLogDirsResponse> failure(
             RequestContext context, AlterReplicaLogDirsRequest request, ErrorCode error) {
-        List<ReplicaMoves.Order> orders = orders(request);
-        return Optional.of(response(orders, orders.stream().map(order -> error).toList()));
+        List<AlterReplicaLogDirTopicResult> results = request.dirs().stream()
+                .flatMap(dir -> dir.topics().stream())
+                .map(topic -> new AlterReplicaLogDirTopicResult()
+                        .topicName(topic.name())
+                        .partitions(topic.partitions().stream()
+                                .map(index -> result(index, error))
+                                .toList()))
+                .toList();
+        return Optional.of(new AlterReplicaLogDirsResponse().results(results));
+    }
+
+    private static AlterReplicaLogDirPartitionResult result(int partitionIndex, ErrorCode error) {
+        return new AlterReplicaLogDirPartitionResult()
+                .partitionIndex(partitionIndex)
+                .errorCode(error.code());
     }
 }
