@@ -23,8 +23,14 @@ public interface DiskFile extends AutoCloseable {
      * Reads from {@code position} on until {@code target} is full or the file ends.
      *
      * @return the number of bytes read
+     * @throws IOException also at a bad sector. {@link Sectors} reads around those
      */
     int read(long position, ByteBuffer target) throws IOException;
+
+    /** The unit in which the file's bytes become unreadable. The kernel reads whole pages, even from smaller sectors. */
+    default int sectorBytes() {
+        return 4096;
+    }
 
     long size() throws IOException;
 

@@ -149,6 +149,11 @@ public final class DiskWithSpare implements Disk {
         }
 
         @Override
+        public int sectorBytes() {
+            return file.sectorBytes();
+        }
+
+        @Override
         public long size() throws IOException {
             return file.size();
         }

@@ -226,6 +226,11 @@ public final class WatchedDisk implements Disk {
         }
 
         @Override
+        public int sectorBytes() {
+            return file.sectorBytes();
+        }
+
+        @Override
         public long size() throws IOException {
             try (Caller unused = enter(path)) {
                 return file.size();

@@ -1,8 +1,11 @@
 package io.ottla.storage.disk.sim;
 
+import static io.ottla.storage.disk.sim.SimulatedDisk.BAD_SECTOR_BYTES;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.Random;
 
 /**
@@ -23,6 +26,9 @@ final class Inode {
 
     /** The cached bytes whose writeback has failed. They count as clean, so only a new write brings them to the disk. */
     private final BitSet dropped = new BitSet();
+
+    /** The sectors that fail each read until they are written again, in units of {@link SimulatedDisk#BAD_SECTOR_BYTES}. */
+    private final BitSet badSectors = new BitSet();
 
     private int failures;
     private boolean isFailureUntold;
@@ -62,8 +68,23 @@ final class Inode {
         return modifiedMs;
     }
 
+    /** The bytes that a reader can get. Those of a bad sector are inverted, so that they fail each check. */
     ByteBuffer content() {
-        return ByteBuffer.wrap(cached, 0, cachedBytes);
+        byte[] shown = badSectors.isEmpty() ? cached : cached.clone();
+        for (int sector = badSectors.nextSetBit(0); sector >= 0; sector = badSectors.nextSetBit(sector + 1)) {
+            for (int at = sector * BAD_SECTOR_BYTES;
+                    at < Math.min(cachedBytes, (sector + 1) * BAD_SECTOR_BYTES);
+                    at++) {
+                shown[at] = (byte) ~shown[at];
+            }
+        }
+        return ByteBuffer.wrap(shown, 0, cachedBytes);
+    }
+
+    /** The number of bytes from {@code position} up to the next bad sector; {@link Long#MAX_VALUE} if none follows. */
+    long readableBytes(long position) {
+        int sector = position < cachedBytes ? badSectors.nextSetBit((int) position / BAD_SECTOR_BYTES) : -1;
+        return sector < 0 ? Long.MAX_VALUE : Math.max(0, (long) sector * BAD_SECTOR_BYTES - position);
     }
 
     /** The bytes from {@code position} on, {@code length} at most. */
@@ -85,6 +106,7 @@ final class Inode {
         resize(Math.max(cachedBytes, end));
         if (length > 0) {
             dropped.clear((int) position, end);
+            badSectors.clear((int) position / BAD_SECTOR_BYTES, Math.ceilDiv(end, BAD_SECTOR_BYTES));
             dirtyPages.set((int) position / PAGE_BYTES, (end - 1) / PAGE_BYTES + 1);
         }
         modifiedMs = nowMs;
@@ -93,6 +115,7 @@ final class Inode {
     void truncate(long sizeBytes, long nowMs) {
         if (sizeBytes < cachedBytes) {
             dropped.clear((int) sizeBytes, cachedBytes);
+            badSectors.clear(Math.ceilDiv((int) sizeBytes, BAD_SECTOR_BYTES), Integer.MAX_VALUE);
             resize((int) sizeBytes);
             modifiedMs = nowMs;
         }
@@ -100,6 +123,19 @@ final class Inode {
 
     void flipBit(long bit) {
         cached[(int) (bit >>> 3)] ^= (byte) (1 << (bit & 7));
+        writeAll();
+    }
+
+    void breakSector(long position) {
+        badSectors.set(Objects.checkIndex((int) position, cachedBytes) / BAD_SECTOR_BYTES);
+        writeAll();
+    }
+
+    void healSectors() {
+        badSectors.clear();
+    }
+
+    private void writeAll() {
         dropped.clear();
         durable = Arrays.copyOf(cached, cachedBytes);
         durableBytes = cachedBytes;
@@ -147,6 +183,7 @@ final class Inode {
         copy.durableBytes = durableBytes;
         copy.dirtyPages.or(dirtyPages);
         copy.dropped.or(dropped);
+        copy.badSectors.or(badSectors);
         copy.failures = failures;
         copy.isFailureUntold = isFailureUntold;
         return copy;
@@ -171,7 +208,9 @@ final class Inode {
                 System.arraycopy(cached, start, content, start, end - start);
             }
         }
-        return new Inode(content, modifiedMs);
+        Inode left = new Inode(content, modifiedMs);
+        left.badSectors.or(badSectors.get(0, Math.ceilDiv(size, BAD_SECTOR_BYTES)));
+        return left;
     }
 
     private int sizeAfterPowerLoss(Random random) {

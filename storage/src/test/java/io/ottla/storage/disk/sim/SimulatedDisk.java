@@ -42,6 +42,9 @@ public final class SimulatedDisk implements Disk {
         Optional<IOException> strike(Operation operation, Path path);
     }
 
+    /** The size of a {@linkplain #breakSector bad sector}. It is small, since the segments of tests are. */
+    public static final int BAD_SECTOR_BYTES = 128;
+
     private static final int NAME_BYTES_MAX = 255;
     /** The highest number of bytes that one {@code char} takes. */
     private static final int UTF_8_BYTES_MAX = 3;
@@ -236,6 +239,16 @@ public final class SimulatedDisk implements Disk {
     /** Flips one bit of a file, in the page cache and on disk. This also forces the whole file to disk. */
     public void flipBit(Path file, long bit) throws IOException {
         volume.inode(file).flipBit(bit);
+    }
+
+    /** Lets each read of the sector with this byte fail, until the sector is written again. This also forces the file. */
+    public void breakSector(Path file, long position) throws IOException {
+        volume.inode(file).breakSector(position);
+    }
+
+    /** Makes the bad sectors of a file readable again, with their former bytes. */
+    public void healSectors(Path file) throws IOException {
+        volume.inode(file).healSectors();
     }
 
     /** True once the process that uses this disk has died. */

@@ -53,10 +53,26 @@ final class SimulatedFile implements DiskFile {
     public int read(long position, ByteBuffer target) throws IOException {
         checkOpen();
         disk.beforeRead(path);
+        long readableBytes = inode.readableBytes(position);
+        if (readableBytes < target.remaining()) {
+            // Some kernels deliver the bytes before the bad sector, and others fail the whole read.
+            boolean isShort = (position + readableBytes) / sectorBytes() % 2 == 0;
+            target.put(inode.read(position, isShort ? readableBytes : 0));
+            throw badSector();
+        }
         ByteBuffer bytes = inode.read(position, target.remaining());
         int count = bytes.remaining();
         target.put(bytes);
         return count;
+    }
+
+    private static IOException badSector() {
+        return new IOException("Input/output error");
+    }
+
+    @Override
+    public int sectorBytes() {
+        return SimulatedDisk.BAD_SECTOR_BYTES;
     }
 
     @Override
@@ -86,7 +102,11 @@ final class SimulatedFile implements DiskFile {
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
         checkOpen();
         disk.beforeRead(path);
-        return target.write(inode.read(position, count));
+        long readableBytes = inode.readableBytes(position);
+        if (readableBytes == 0) {
+            throw badSector();
+        }
+        return target.write(inode.read(position, Math.min(count, readableBytes)));
     }
 
     @Override

@@ -117,6 +117,13 @@ record StoredFiles(SimulatedDisk disk) {
         });
     }
 
+    void breakSector(Path file, long position) {
+        unchecked(() -> {
+            disk.breakSector(file, position);
+            return file;
+        });
+    }
+
     void applyJournal(Path logDir) {
         unchecked(() -> {
             JournalReplay.apply(disk, logDir);
