@@ -3,6 +3,7 @@ package io.ottla.controller.driver;
 import io.ottla.controller.record.MetadataBatches;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
@@ -194,7 +195,7 @@ record LogExtent(
                     window = ByteBuffer.allocate(count);
                 }
                 window.clear();
-                file.read(position, window);
+                Sectors.readAround(file, position, window);
                 window.flip();
                 windowStart = position;
             }

@@ -4,6 +4,7 @@ import io.ottla.controller.record.MetadataBatches;
 import io.ottla.controller.record.MetadataVisitor;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +63,7 @@ record MetadataFiles(Disk disk, List<Path> paths) {
             ByteBuffer window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
             long position = 0;
             while (position < file.size() && window.capacity() <= 2 * MetadataBatches.BATCH_BYTES_MAX) {
-                file.read(position, window.clear());
+                Sectors.readAround(file, position, window.clear());
                 int wholeBytes = MetadataBatches.visit(window.flip(), visitor);
                 if (wholeBytes == 0 && window.limit() < window.capacity()) {
                     return;
@@ -84,7 +85,7 @@ record MetadataFiles(Disk disk, List<Path> paths) {
                 // The windows overlap, since the text may lie across the end of one.
                 ByteBuffer window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES + text.length(), file.size()));
                 for (long position = 0; position < file.size(); position += WINDOW_BYTES) {
-                    file.read(position, window.clear());
+                    Sectors.readAround(file, position, window.clear());
                     if (new String(window.array(), 0, window.position(), StandardCharsets.ISO_8859_1).contains(text)) {
                         return true;
                     }

@@ -2,6 +2,7 @@ package io.ottla.storage.compaction;
 
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LegacyMessage;
@@ -96,7 +97,7 @@ final class BatchSource {
 
     private RecordBatch prefixAt(long position) throws IOException {
         ByteBuffer prefix = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
-        file.read(position, prefix);
+        Sectors.readUpToError(file, position, prefix);
         return RecordBatch.at(prefix.clear(), 0);
     }
 
@@ -164,20 +165,26 @@ final class BatchSource {
             block = Bytes.allocate(count);
         }
         block.clear().limit(Math.min(block.capacity(), sizeBytes - next));
-        int read = file.read(next, block);
+        int read = Sectors.readUpToError(file, next, block);
         pages.readHistory(path, blockStart, next);
         onRead.accept(Math.max(0, read));
         block.flip();
         blockStart = next;
         if (block.limit() < count) {
-            throw damaged("the file ends within it");
+            throw damaged(
+                    next + read < file.size() && count <= sizeBytes - next
+                            ? Damage.BAD_SECTOR
+                            : "the file ends within it");
         }
     }
 
     private CorruptLogException damaged(String found) {
         // Only damage within the log leads to a repair.
-        return new CorruptLogException(Damage.at(
-                Math.max(nextOffset, logStartOffset),
-                "No good batch at position " + next + " of " + path + ": " + found));
+        long offset = Math.max(nextOffset, logStartOffset);
+        String description = "No good batch at position " + next + " of " + path + ": " + found;
+        return new CorruptLogException(
+                found.equals(Damage.BAD_SECTOR)
+                        ? Damage.readErrorAt(offset, description)
+                        : Damage.at(offset, description));
     }
 }

@@ -158,7 +158,7 @@ public final class FoundFolders implements AutoCloseable {
         Path file = path.resolve(MetaProperties.FILE_NAME);
         defects.remove(path);
         unfinished.remove(path);
-        Optional<ByteBuffer> content = AtomicFile.read(disk, file);
+        Optional<ByteBuffer> content = AtomicFile.readOrFail(disk, file);
         if (content.isEmpty()) {
             List<String> data = BrokerData.namesIn(disk, path);
             if (UnfinishedFormat.isAllOf(disk, path, data)) {

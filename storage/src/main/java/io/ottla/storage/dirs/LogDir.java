@@ -85,7 +85,7 @@ public final class LogDir {
     }
 
     private boolean isGone() throws IOException {
-        Optional<ByteBuffer> content = AtomicFile.read(disk, path.resolve(MetaProperties.FILE_NAME));
+        Optional<ByteBuffer> content = AtomicFile.readOrFail(disk, path.resolve(MetaProperties.FILE_NAME));
         if (content.isPresent()) {
             return !MetaProperties.decode(content.get())
                     .directoryId()

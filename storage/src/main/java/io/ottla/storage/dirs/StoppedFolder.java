@@ -49,7 +49,8 @@ public final class StoppedFolder implements AutoCloseable {
     /** The cluster and the node that a data folder belongs to. */
     public static MetaProperties ownerOf(Disk disk, Path path) throws IOException {
         Path file = path.resolve(MetaProperties.FILE_NAME);
-        ByteBuffer content = AtomicFile.read(disk, file).orElseThrow(() -> new NoSuchFileException(file.toString()));
+        ByteBuffer content =
+                AtomicFile.readOrFail(disk, file).orElseThrow(() -> new NoSuchFileException(file.toString()));
         try {
             return MetaProperties.decode(content);
         } catch (IOException damaged) {

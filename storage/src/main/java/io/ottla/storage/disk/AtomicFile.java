@@ -56,11 +56,24 @@ public final class AtomicFile {
         return file.resolveSibling(file.getFileName() + UNFINISHED_SUFFIX);
     }
 
-    /** The content of {@code file}; empty when it does not exist. */
+    /** The content of {@code file}; empty when it does not exist. A bad sector reads as damaged content. */
     public static Optional<ByteBuffer> read(Disk disk, Path file) throws IOException {
+        return read(disk, file, (source, content) -> Sectors.readAround(source, 0, content));
+    }
+
+    /** Like {@link #read}, but fails at a bad sector. For a file without which its whole directory cannot be used. */
+    public static Optional<ByteBuffer> readOrFail(Disk disk, Path file) throws IOException {
+        return read(disk, file, (source, content) -> source.read(0, content));
+    }
+
+    private interface Reading {
+        void run(DiskFile source, ByteBuffer content) throws IOException;
+    }
+
+    private static Optional<ByteBuffer> read(Disk disk, Path file, Reading reading) throws IOException {
         try (DiskFile source = disk.open(file, Disk.Mode.READ)) {
             ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(source.size()));
-            source.read(0, content);
+            reading.run(source, content);
             return Optional.of(content.flip());
         } catch (NoSuchFileException missing) {
             return Optional.empty();

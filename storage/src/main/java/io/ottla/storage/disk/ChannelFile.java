@@ -10,8 +10,14 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** An open file on a real disk. Several threads may read at a time, but only one may write or truncate. */
 final class ChannelFile implements DiskFile {
+    private static final int COPIED_BYTES_MAX = 128 << 10;
+
+    /** For the whole process, since each reader of old records opens the file for itself. */
+    private static final CarefulReads CAREFUL = new CarefulReads(System::nanoTime);
+
     private final Path path;
     private final FileChannel channel;
+    private final CarefulReads.OpenFile open;
 
     /** The end of the latest fsync, with its failure or null. Null before the first one. */
     private final AtomicReference<CompletableFuture<IOException>> lastSync = new AtomicReference<>();
@@ -19,6 +25,7 @@ final class ChannelFile implements DiskFile {
     ChannelFile(Path path, FileChannel channel) {
         this.path = path;
         this.channel = channel;
+        this.open = CarefulReads.OpenFile.of(path, channel);
     }
 
     @Override
@@ -35,6 +42,7 @@ final class ChannelFile implements DiskFile {
     }
 
     private void gather(long position, ByteBuffer[] buffers, int first, int count) throws IOException {
+        CAREFUL.noteWritten(open);
         // Java's gathering write takes no position, but writes where the channel stands.
         channel.position(position);
         int next = first;
@@ -50,6 +58,7 @@ final class ChannelFile implements DiskFile {
 
     @Override
     public void write(long position, ByteBuffer buffer) throws IOException {
+        CAREFUL.noteWritten(open);
         long at = position;
         try {
             while (buffer.hasRemaining()) {
@@ -63,15 +72,30 @@ final class ChannelFile implements DiskFile {
     @Override
     public int read(long position, ByteBuffer target) throws IOException {
         int start = target.position();
-        long at = position;
-        while (target.hasRemaining()) {
-            int count = channel.read(target, at);
-            if (count < 0) {
-                break;
-            }
-            at += count;
+        if (CAREFUL.isSuspect(open) || !tryToRead(position, target)) {
+            CAREFUL.read(open, position + target.position() - start, target);
         }
         return target.position() - start;
+    }
+
+    /** Reads through the page cache. Returns false after a read error. */
+    private boolean tryToRead(long position, ByteBuffer target) throws IOException {
+        long at = position;
+        try {
+            while (target.hasRemaining()) {
+                int count = channel.read(target, at);
+                if (count < 0) {
+                    break;
+                }
+                at += count;
+            }
+            return true;
+        } catch (IOException refused) {
+            if (!Sectors.isReadError(refused)) {
+                throw refused;
+            }
+            return false;
+        }
     }
 
     @Override
@@ -122,7 +146,20 @@ final class ChannelFile implements DiskFile {
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-        return channel.transferTo(position, count, target);
+        try {
+            return CAREFUL.isSuspect(open)
+                    ? copyTo(position, count, target)
+                    : channel.transferTo(position, count, target);
+        } catch (IOException ofDiskOrTarget) {
+            // The kernel also fails the bytes near a bad sector. A lasting error of either side shows again.
+            return copyTo(position, count, target);
+        }
+    }
+
+    private long copyTo(long position, long count, WritableByteChannel target) throws IOException {
+        ByteBuffer part = ByteBuffer.allocate((int) Math.min(count, COPIED_BYTES_MAX));
+        read(position, part);
+        return target.write(part.flip());
     }
 
     @Override

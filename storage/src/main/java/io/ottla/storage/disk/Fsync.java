@@ -41,12 +41,16 @@ public final class Fsync {
         }
     }
 
-    /** Writes the bytes from {@code from} to {@code to} (exclusive) again, so that the next fsync vouches for them. */
+    /** Writes the bytes from {@code from} to {@code to} (exclusive) again, so that the next fsync vouches for them. Bad sectors stay as they are. */
     public static void rewrite(DiskFile file, long from, long to) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(Math.clamp(to - from, 0, BLOCK_BYTES));
-        for (long position = from; position < to; position += block.capacity()) {
-            file.read(position, block.clear().limit((int) Math.min(block.capacity(), to - position)));
+        long end = Math.min(to, file.size());
+        for (long position = from; position < end; ) {
+            block.clear().limit((int) Math.min(block.capacity(), end - position));
+            long next = position + Sectors.readUpToError(file, position, block);
+            boolean isShort = block.hasRemaining();
             file.write(position, block.flip());
+            position = isShort ? Sectors.nextReadable(file, next, end) : next;
         }
     }
 

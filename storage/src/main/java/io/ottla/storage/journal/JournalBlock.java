@@ -1,6 +1,7 @@
 package io.ottla.storage.journal;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Sectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -84,7 +85,8 @@ final class JournalBlock {
 
     /** Returns false if no intact block begins at this position. */
     boolean read(DiskFile file, long position) throws IOException {
-        if (file.read(position, bytes.slice(0, HEADER_BYTES)) < HEADER_BYTES || bytes.getInt(MAGIC_AT) != MAGIC) {
+        if (Sectors.readUpToError(file, position, bytes.slice(0, HEADER_BYTES)) < HEADER_BYTES
+                || bytes.getInt(MAGIC_AT) != MAGIC) {
             return false;
         }
         int length = bytes.getInt(LENGTH_AT);
@@ -92,7 +94,7 @@ final class JournalBlock {
             return false;
         }
         bytes.position(length);
-        return file.read(position, bytes.slice(0, length)) == length && bytes.getInt(0) == checksum();
+        return Sectors.readUpToError(file, position, bytes.slice(0, length)) == length && bytes.getInt(0) == checksum();
     }
 
     long round() {

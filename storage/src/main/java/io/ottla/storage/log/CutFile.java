@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file in a partition's folder with batches that a replica has cut off its log. It has the format of a segment. Its
+ * A file in a partition's folder with batches that a replica has cut off its log, or left out of it. It has the format of a segment. Its
  * name tells the rest, and means nothing to Kafka:
  *
  * <pre>
@@ -25,7 +25,7 @@ public record CutFile(
         long firstOffset, long cutMs, long endOffset, long highWatermark, int committedEpoch, Reason reason) {
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
     private static final Pattern NAME = Pattern.compile(
-            "00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})-(\\d{1,10})\\.(diverged|repair|reversed)");
+            "00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})-(\\d{1,10})\\.(diverged|repair|reversed|lost)");
 
     /** The reason for a cut. */
     public enum Reason {
@@ -34,7 +34,9 @@ public record CutFile(
         /** The log's tail is damaged, and the records are copied from the leader again. */
         REPAIR,
         /** The topic has become a mirror of a cluster that lacks the records, or some of them. */
-        REVERSED
+        REVERSED,
+        /** The records were damaged on all running replicas, and an operator has given them up. */
+        LOST
     }
 
     /** Parses a file name. Returns empty for any other file. */

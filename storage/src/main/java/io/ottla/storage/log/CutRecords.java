@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentEnd;
@@ -63,7 +64,7 @@ public final class CutRecords {
                 disk,
                 kept,
                 end.bytesAfter(),
-                (position, block) -> segment.read(end.position() + Math.toIntExact(position), block));
+                (position, block) -> segment.readAround(end.position() + Math.toIntExact(position), block));
     }
 
     /** The source of a copy. */
@@ -144,7 +145,7 @@ public final class CutRecords {
 
     private static int readFrom(DiskFile source, long position, ByteBuffer block) {
         try {
-            return source.read(position, block);
+            return Sectors.readAround(source, position, block);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

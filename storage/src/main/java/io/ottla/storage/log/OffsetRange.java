@@ -1,6 +1,9 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** The offsets from {@code fromOffset} up to {@code toOffset}, which is excluded. Never empty. */
@@ -23,6 +26,38 @@ public record OffsetRange(long fromOffset, long toOffset) {
                 ? Optional.of(
                         new OffsetRange(Math.max(fromOffset, other.fromOffset), Math.min(toOffset, other.toOffset)))
                 : Optional.empty();
+    }
+
+    /** Adds these offsets to ranges that are ascending and apart from each other. The result is so too. */
+    public List<OffsetRange> addedTo(List<OffsetRange> ranges) {
+        List<OffsetRange> all = new ArrayList<>();
+        long from = fromOffset;
+        long to = toOffset;
+        for (OffsetRange known : ranges) {
+            if (known.toOffset < fromOffset || known.fromOffset > toOffset) {
+                all.add(known);
+            } else {
+                from = Math.min(from, known.fromOffset);
+                to = Math.max(to, known.toOffset);
+            }
+        }
+        all.add(new OffsetRange(from, to));
+        all.sort(Comparator.comparingLong(OffsetRange::fromOffset));
+        return List.copyOf(all);
+    }
+
+    /** The ranges without these offsets. */
+    public List<OffsetRange> removedFrom(List<OffsetRange> ranges) {
+        List<OffsetRange> kept = new ArrayList<>();
+        for (OffsetRange range : ranges) {
+            if (range.fromOffset < fromOffset) {
+                kept.add(new OffsetRange(range.fromOffset, Math.min(range.toOffset, fromOffset)));
+            }
+            if (range.toOffset > toOffset) {
+                kept.add(new OffsetRange(Math.max(range.fromOffset, toOffset), range.toOffset));
+            }
+        }
+        return List.copyOf(kept);
     }
 
     /** Names the first and the last offset, for messages. */

@@ -1,6 +1,7 @@
 package io.ottla.storage.producer;
 
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.wire.io.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -151,7 +152,7 @@ public record ProducerSnapshot(List<Entry> entries, ExpiredProducers expired) {
 
     /** Does the same as {@link #decode} for an open file. */
     public static ProducerSnapshot readFrom(DiskFile file) throws IOException, Corrupt {
-        return read(file.size(), file::read);
+        return read(file.size(), (position, piece) -> Sectors.readAround(file, position, piece));
     }
 
     private static <E extends Exception> ProducerSnapshot read(long sizeBytes, Transfer<E> file) throws E, Corrupt {

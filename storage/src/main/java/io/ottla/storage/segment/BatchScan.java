@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  *       batches whose offsets are out of order, and of those that a visitor doubts. It skips damaged bytes, and {@link #damage} describes the damage.
  *   <li>Batches that may be unflushed are checked whole. The scan ends at the first one that is incomplete, damaged or
  *       out of order, unless all writes were kept, or the damage is known.
+ *   <li>A batch is also damaged if the scan needs bytes of it that lie in a bad sector.
  * </ul>
  *
  * <pre>{@code
@@ -49,7 +50,11 @@ final class BatchScan {
     private long sizeBytes;
     private Bounds bounds;
     private LongUnaryOperator knownDamageEnd = offset -> 0;
+    private boolean passesBadSectors;
     private long blockStart;
+    /** True if the block ends early, before a bad sector. */
+    private boolean isBlockBeforeBadSector;
+
     private long position;
     private long next;
     private long nextOffset;
@@ -91,6 +96,7 @@ final class BatchScan {
         this.bounds = bounds;
         block.clear().limit(0);
         blockStart = 0;
+        isBlockBeforeBadSector = false;
         skipping = false;
         damage = null;
         skipTo(0, NONE);
@@ -107,9 +113,10 @@ final class BatchScan {
         knownOffset = lastOffset;
     }
 
-    /** Lets the scan go on after {@linkplain BatchVisitor#knownDamageEnd known damage}, which is no sign of a lost write. */
+    /** Lets the scan go on after bad sectors and {@linkplain BatchVisitor#knownDamageEnd known damage}. Neither is a sign of a lost write. */
     void passKnownDamage(LongUnaryOperator endAt) {
         knownDamageEnd = endAt;
+        passesBadSectors = true;
     }
 
     /** Moves to the next good batch; returns false when there is none. */
@@ -141,7 +148,9 @@ final class BatchScan {
 
     /** Skips damaged bytes. Returns false if no kept batch follows; the scan then ends. */
     private boolean passOver() throws IOException {
-        long keptOffset = Math.max(bounds.keptOffset(), knownDamageEnd.applyAsLong(nextOffset));
+        long keptOffset = passesBadSectors && isReadError()
+                ? Long.MAX_VALUE
+                : Math.max(bounds.keptOffset(), knownDamageEnd.applyAsLong(nextOffset));
         if (nextOffset >= keptOffset) {
             return false;
         }
@@ -154,7 +163,7 @@ final class BatchScan {
     /** Checks the batch at the position; returns what is wrong with it, or null. */
     private String findDefect() throws IOException {
         if (!load(position, LegacyMessage.UP_TO_MAGIC)) {
-            return "the file ends within a header";
+            return missingBytes("the file ends within a header");
         }
         batch.wrap(block, (int) (position - blockStart));
         if (batch.magic() != RecordBatch.MAGIC) {
@@ -162,7 +171,7 @@ final class BatchScan {
             return findLegacyDefect();
         }
         if (!load(position, RecordBatch.HEADER_SIZE)) {
-            return "the file ends within a header";
+            return missingBytes("the file ends within a header");
         }
         header.put(0, block, (int) (position - blockStart), RecordBatch.HEADER_SIZE);
         batch.wrap(header, 0);
@@ -176,16 +185,25 @@ final class BatchScan {
         headerOnly = batch.lastOffset() < bounds.flushedOffset() && !batch.isControl() && !isMarker(batch);
         skipping = headerOnly && batch.sizeInBytes() > HEADERS_BYTES;
         if (!headerOnly && !isCrcValid()) {
-            return "its CRC is wrong";
+            return crcDefect();
         }
         BatchFit fit = fit();
         if (fit != BatchFit.FITS && headerOnly && !isCrcValid()) {
-            return "its CRC is wrong";
+            return crcDefect();
         }
         return switch (fit) {
             case FITS, NEXT_OUT_OF_ORDER, NOT_FOLLOWED -> checkBounds();
             case OUT_OF_ORDER, EITHER_OUT_OF_ORDER -> outOfOrder();
         };
+    }
+
+    private String missingBytes(String otherwise) {
+        return isBlockBeforeBadSector ? Damage.BAD_SECTOR : otherwise;
+    }
+
+    /** Called after {@link #isCrcValid} has failed. It leaves an empty block if it could not read the whole batch. */
+    private String crcDefect() {
+        return block.limit() == 0 ? missingBytes("the file ends within the batch") : "its CRC is wrong";
     }
 
     private String findLegacyDefect() throws IOException {
@@ -268,7 +286,8 @@ final class BatchScan {
     private boolean isFollowedByGoodBatch() throws IOException {
         BatchScan ahead = new BatchScan(ByteBuffer.allocate(HEADERS_BYTES));
         ahead.start(file, sizeBytes, bounds);
-        ahead.passKnownDamage(knownDamageEnd);
+        ahead.knownDamageEnd = knownDamageEnd;
+        ahead.passesBadSectors = passesBadSectors;
         ahead.next = next;
         ahead.nextOffset = nextOffset;
         return ahead.advance();
@@ -287,6 +306,11 @@ final class BatchScan {
     /** The damage just before the current batch, or at the end; null when there is none. */
     String damage() {
         return damage;
+    }
+
+    /** True if the last {@link #damage} begins with a bad sector. */
+    boolean isReadError() {
+        return Damage.BAD_SECTOR.equals(damage);
     }
 
     /**
@@ -311,10 +335,11 @@ final class BatchScan {
         }
     }
 
+    /** All fields are 0 if a bad sector hides some. */
     RecordBatch readHeader(long at) throws IOException {
         ByteBuffer start = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
-        file.read(at, start);
-        return RecordBatch.at(start, 0);
+        boolean isWhole = file.read(at, start) == start.capacity() || !file.hasBadSectorAt(at + start.position());
+        return RecordBatch.at(isWhole ? start : ByteBuffer.allocate(RecordBatch.HEADER_SIZE), 0);
     }
 
     private static boolean isPlausible(RecordBatch damaged) {
@@ -339,7 +364,7 @@ final class BatchScan {
     /** The records in the last {@link #damage}, which was skipped. */
     Damage skipped() {
         long toOffset = position > damagedAt ? batch.baseOffset() : Damage.SEGMENT_END;
-        return new Damage(damagedOffset, toOffset, file.describeDamage(damagedAt, damage));
+        return new Damage(damagedOffset, toOffset, file.describeDamage(damagedAt, damage), isReadError());
     }
 
     /** The position where the damage begins. */
@@ -363,7 +388,7 @@ final class BatchScan {
 
     /**
      * Makes sure that the block has {@code count} bytes of the file, beginning at {@code from}. Returns false if the
-     * file ends before that.
+     * file ends before that, or has a bad sector there.
      */
     private boolean load(long from, int count) throws IOException {
         if (from < blockStart || block.limit() - (from - blockStart) < count) {
@@ -374,7 +399,8 @@ final class BatchScan {
 
     private void readBlock(long from, int most) throws IOException {
         block.clear().limit((int) Math.min(Math.min(most, block.capacity()), sizeBytes - from));
-        file.read(from, block);
+        int count = file.read(from, block);
+        isBlockBeforeBadSector = block.hasRemaining() && file.hasBadSectorAt(from + count);
         block.flip();
         blockStart = from;
     }
@@ -396,6 +422,6 @@ final class BatchScan {
             crc.update(block.slice(inBlock, piece));
             at += piece;
         }
-        return (int) crc.getValue() == batch.crc();
+        return at == end && (int) crc.getValue() == batch.crc();
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.storage.segment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
@@ -168,8 +169,24 @@ final class LogFile {
         };
     }
 
+    /** Reads until the target is full, the file ends, or a bad sector begins. Returns the number of bytes read. */
     int read(long position, ByteBuffer target) throws IOException {
-        return opened().file().read(position, target);
+        return Sectors.readUpToError(opened().file(), position, target);
+    }
+
+    /** Tells why a {@link #read} has ended early at this position: true for a bad sector, false for the file's end. */
+    boolean hasBadSectorAt(long position) throws IOException {
+        return position < opened().file().size();
+    }
+
+    /** Where to go on after a {@link #read} has ended early at this position; {@code end} if nothing follows. */
+    long nextReadable(long position, long end) throws IOException {
+        return hasBadSectorAt(position) ? Sectors.nextReadable(opened().file(), position, end) : end;
+    }
+
+    /** See {@link PinnedFile#takeFailedRead}. */
+    boolean takeFailedRead() {
+        return open != null && open.takeFailedRead();
     }
 
     /** Describes a batch that is damaged on disk; {@code found} says what is wrong with it. */

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.retention.Retention;
 import io.ottla.storage.segment.SegmentFileName.Kind;
@@ -361,9 +362,29 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         }
     }
 
-    /** Reads bytes of the {@code .log} file; returns how many there were. */
+    /** Reads bytes of the {@code .log} file, up to its end or a bad sector; returns how many there were. */
     public int read(int position, ByteBuffer target) throws IOException {
         return log.read(position, target);
+    }
+
+    /** See {@link Sectors#readAround}. */
+    public int readAround(int position, ByteBuffer target) throws IOException {
+        return Sectors.readAround(log.opened().file(), position, target);
+    }
+
+    /**
+     * Fills {@code target} with the batches from {@code offset} on, which begin at {@code position}.
+     *
+     * @throws CorruptLogException at a bad sector, and when the file is too short
+     */
+    public void readBatches(long offset, int position, ByteBuffer target) throws IOException {
+        int end = position + log.read(position, target);
+        if (target.hasRemaining()) {
+            throw log.hasBadSectorAt(end)
+                    ? new CorruptLogException(
+                            Damage.readErrorAt(offset, log.describeDamage(position, Damage.BAD_SECTOR)))
+                    : damagedAt(offset, position, "the file ends within it");
+        }
     }
 
     /** The exception for a batch that is damaged on disk; {@code found} says what is wrong with it. */
@@ -410,6 +431,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     /** Empties the index files before {@link #recover}, so that the next start notices an interrupted rebuild. */
     public void emptyIndexes() throws IOException {
         indexes.emptyFiles();
+    }
+
+    /** True if the file of the offset index or of the time index has a bad sector. A write into it could fail. */
+    public boolean hasBadIndexSector() throws IOException {
+        return indexes.offsets().hasBadSector() || indexes.times().hasBadSector();
     }
 
     /** Reads the whole transaction index. Returns what is wrong with the index; empty when it is undamaged. */

@@ -37,7 +37,7 @@ final class NextGoodBatch {
      * Returns the position of the next good batch; -1 when there is none.
      *
      * <p>First looks where the damaged batch should end. This skips its records, whose values may look like batches. If
-     * no good batch begins there, looks at every position after {@code damaged}.
+     * no good batch begins there, looks at every readable position after {@code damaged}.
      */
     long after(long damaged) throws IOException {
         if (load(damaged)) {
@@ -46,9 +46,14 @@ final class NextGoodBatch {
                 return next;
             }
         }
-        for (long position = damaged + 1; load(position); position++) {
-            if (isGood(position)) {
+        long position = damaged + 1;
+        while (end - position >= LegacyMessage.UP_TO_MAGIC) {
+            if (!load(position)) {
+                position = file.nextReadable(blockStart + block.limit(), end);
+            } else if (isGood(position)) {
                 return position;
+            } else {
+                position++;
             }
         }
         return -1;
@@ -88,7 +93,8 @@ final class NextGoodBatch {
     }
 
     /**
-     * Points {@link #batch} at the header at {@code position}; returns false when the file ends before the magic byte.
+     * Points {@link #batch} at the header at {@code position}; returns false when the file ends before the magic byte,
+     * or the header reaches into a bad sector.
      * The header may be incomplete, since a legacy message can be shorter than the header of a batch.
      */
     private boolean load(long position) throws IOException {
@@ -115,7 +121,7 @@ final class NextGoodBatch {
         for (long at = from; at < to; at += piece.limit()) {
             piece.clear().limit((int) Math.min(piece.capacity(), to - at));
             if (file.read(at, piece) < piece.limit()) {
-                // The file is too short. This value differs from the CRC in the header.
+                // The file is too short, or has a bad sector. This value differs from the CRC in the header.
                 return ~batch.crc();
             }
             crc.update(piece.flip());

@@ -29,6 +29,7 @@ public final class PinnedFile {
     private final AtomicInteger readers = new AtomicInteger();
 
     private volatile FailedSyncException failure;
+    private volatile boolean hasFailedRead;
 
     /** The caller is the owner. */
     public PinnedFile(DiskFile file, String name, FileBudget budget) {
@@ -109,6 +110,20 @@ public final class PinnedFile {
         if (readers.decrementAndGet() == 0) {
             budget.countRead(-1);
         }
+    }
+
+    /** Tells the owner that a reader could not send or copy bytes. Any thread may call it. */
+    public void noteFailedRead() {
+        hasFailedRead = true;
+    }
+
+    /** True once after {@link #noteFailedRead}. Only the owner calls it. */
+    boolean takeFailedRead() {
+        if (!hasFailedRead) {
+            return false;
+        }
+        hasFailedRead = false;
+        return true;
     }
 
     /** Ends the owner's use. To be called once. */

@@ -109,7 +109,8 @@ public final class SegmentCheck {
         long good = new NextGoodBatch(segment.file(), segment.sizeBytes(), fromOffset + 1, expected.endOffset() - 1)
                 .after(scan.position());
         long toOffset = good < 0 ? expected.endOffset() : scan.readHeader(good).baseOffset();
-        Damage damage = new Damage(fromOffset, toOffset, segment.file().describeDamage(scan.position(), found));
+        Damage damage = new Damage(
+                fromOffset, toOffset, segment.file().describeDamage(scan.position(), found), scan.isReadError());
         return new Result(scan.position(), fromOffset, offsetAtMark, Optional.of(damage));
     }
 }

@@ -24,6 +24,11 @@ public record SegmentEnd(
         String damage,
         List<AbortedTransaction> abortedAfter) {
 
+    /** True if a bad sector hides the bytes after the last good batch. That is no sign of a lost write. */
+    public boolean isReadError() {
+        return Damage.BAD_SECTOR.equals(damage);
+    }
+
     /**
      * The end that {@code scan} has reached.
      *

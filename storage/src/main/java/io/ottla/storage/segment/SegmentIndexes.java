@@ -5,6 +5,7 @@ import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 final class SegmentIndexes {
     private static final long UNKNOWN = Long.MIN_VALUE;
+    private static final int SCAN_BYTES = 16 * 1024;
 
     private final LogFile log;
     private final long baseOffset;
@@ -209,8 +211,21 @@ final class SegmentIndexes {
             int last = times.entries() - 1;
             maxTimestamp = last < 0 ? RecordBatch.NO_TIMESTAMP : times.key(last);
             maxTimestampOffset = last < 0 ? baseOffset : baseOffset + times.value(last);
+            if (times.hasUsedStandIn()) {
+                readLaterTimestamps();
+            }
         }
         return maxTimestamp;
+    }
+
+    /** A bad sector hides the end of the time index, so the batches must tell their largest timestamp. */
+    private void readLaterTimestamps() throws IOException {
+        BatchScan scan = new BatchScan(ByteBuffer.allocate(SCAN_BYTES));
+        int sizeBytes = (int) log.opened().file().size();
+        boolean found = new BatchFinder(log, offsets, baseOffset).start(scan, maxTimestampOffset, sizeBytes);
+        for (; found; found = scan.advance()) {
+            noteTimestamp(scan.batch());
+        }
     }
 
     long maxTimestampOffset() throws IOException {

@@ -45,6 +45,11 @@ public record SegmentPages(LogSegment segment) {
         }
     }
 
+    /** True once after a slice of the segment could not be read, although its records counted as cached. */
+    public boolean takeFailedRead() {
+        return segment.file().takeFailedRead();
+    }
+
     /** See {@link PageCache#readHistory}. */
     public void readHistory(long from, long to) {
         pages().readHistory(segment.file().path(), from, to);

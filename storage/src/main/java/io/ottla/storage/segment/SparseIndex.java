@@ -15,6 +15,9 @@ import java.util.List;
  * several hundred at a time. If the process dies before that, recovery rebuilds them from the segment. Used by one
  * {@link SegmentIndexes}.
  *
+ * <p>An entry in a bad sector reads as the last readable entry before it, or as zeros. A search then starts earlier in
+ * the segment, and finds the same batch.
+ *
  * <pre>
  *   entry   0 ............ windowStart ....... written ....... entries
  *   file    [--------------------------------------)
@@ -43,6 +46,8 @@ final class SparseIndex {
     private boolean unfinished;
     /** True if a power failure could damage the file. */
     private boolean unforced;
+
+    private boolean hasUsedStandIn;
 
     /** Opens the index in {@code file}, which has {@code entries} entries. */
     SparseIndex(LogFile file, IndexLayout layout, int entries) {
@@ -323,6 +328,23 @@ final class SparseIndex {
         return low;
     }
 
+    /** True if a read has met a bad sector, so that an earlier entry has stood in for a later one. */
+    boolean hasUsedStandIn() {
+        return hasUsedStandIn;
+    }
+
+    /** Reads the whole file. */
+    boolean hasBadSector() throws IOException {
+        for (long position = 0; position < bytesInFile(); ) {
+            ByteBuffer block = file.pool().block();
+            position += file.read(position, block);
+            if (block.hasRemaining()) {
+                return file.hasBadSectorAt(position);
+            }
+        }
+        return false;
+    }
+
     private ByteBuffer readEntry(int entry) throws IOException {
         return readEntries(entry, 1);
     }
@@ -332,12 +354,52 @@ final class SparseIndex {
             throw new IllegalArgumentException(file.path() + " has no entries " + first + " to " + (first + count - 1));
         }
         ByteBuffer block = file.pool().block().limit(count * layout.entrySize());
-        file.read((long) first * layout.entrySize(), block);
-        block.flip();
-        if (block.limit() < count * layout.entrySize()) {
-            throw file.damagedIndex("The index file " + file.path() + " is too short: it should have at least "
-                    + (first + count) + " entries");
+        while (block.hasRemaining()) {
+            long start = (long) first * layout.entrySize();
+            file.read(start + block.position(), block);
+            if (block.hasRemaining() && !file.hasBadSectorAt(start + block.position())) {
+                throw file.damagedIndex("The index file " + file.path() + " is too short: it should have at least "
+                        + (first + count) + " entries");
+            }
+            if (block.hasRemaining()) {
+                long readable = file.nextReadable(start + block.position(), start + block.limit());
+                block.position(block.position() / layout.entrySize() * layout.entrySize());
+                ByteBuffer standIn = lastReadableBefore(first + block.position() / layout.entrySize());
+                hasUsedStandIn = true;
+                while (start + block.position() < readable) {
+                    block.put(standIn.rewind());
+                }
+            }
         }
+        block.flip();
         return block;
+    }
+
+    /** Searches in growing steps, since each read of a bad sector may be slow. */
+    private ByteBuffer lastReadableBefore(int entry) throws IOException {
+        int bad = entry;
+        int good = entry - 1;
+        for (int step = 1; good >= 0 && !isReadable(good); step *= 2) {
+            bad = good;
+            good = Math.max(-1, good - step);
+        }
+        while (bad - good > 1) {
+            int middle = (good + bad) >> 1;
+            if (isReadable(middle)) {
+                good = middle;
+            } else {
+                bad = middle;
+            }
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(layout.entrySize());
+        return good >= 0 && tryToRead(good, bytes) ? bytes : ByteBuffer.allocate(layout.entrySize());
+    }
+
+    private boolean isReadable(int entry) throws IOException {
+        return tryToRead(entry, ByteBuffer.allocate(layout.entrySize()));
+    }
+
+    private boolean tryToRead(int entry, ByteBuffer bytes) throws IOException {
+        return file.read((long) entry * layout.entrySize(), bytes) == layout.entrySize();
     }
 }

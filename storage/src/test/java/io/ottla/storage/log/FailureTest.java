@@ -62,14 +62,18 @@ class FailureTest {
     }
 
     @Test
-    void failsWhenTheDiskCannotBeRead() {
+    void aReadErrorIsDamageAndNoDiskFailure() {
         bed.open();
         bed.append("a");
         bed.simulatedDisk()
                 .inject((operation, path) -> operation == Operation.READ
                         ? Optional.of(new IOException("Input/output error"))
                         : Optional.empty());
-        assertThatThrownBy(() -> bed.log.read(0, 1, AtLeast.ONE_BATCH, 1)).isInstanceOf(StorageFailure.class);
+        assertThatThrownBy(() -> bed.log.read(0, 1, AtLeast.ONE_BATCH, 1))
+                .isInstanceOfSatisfying(
+                        CorruptLogException.class,
+                        damaged -> assertThat(damaged.damage().isReadError()).isTrue());
+        assertThat(bed.log.hasFailed()).isFalse();
     }
 
     @Test

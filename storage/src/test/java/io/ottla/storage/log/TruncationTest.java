@@ -2,10 +2,10 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.append.StageResult;
-import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -99,7 +99,7 @@ class TruncationTest {
         ((SimulatedDisk) bed.disk)
                 .inject((operation, path) ->
                         operation == Operation.READ && path.toString().endsWith(".snapshot")
-                                ? Optional.of(new IOException("a snapshot was read"))
+                                ? Optional.of(new NoPermissionException("read", path, null))
                                 : Optional.empty());
 
         bed.log.truncateTo(13, bed.nowMs);

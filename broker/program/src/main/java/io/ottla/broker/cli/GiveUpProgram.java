@@ -170,6 +170,8 @@ final class GiveUpProgram extends ClientCommand {
             report = ask(brokers, partition, chosen);
         }
         say("Gave up the offsets " + named(chosen) + ". Readers of " + partition + " go on after them.");
+        say(
+                "The leader keeps the damaged bytes. 'ottla salvage --records' in its log directory prints the records that are left in them.");
     }
 
     private static String named(List<OffsetRange> ranges) {

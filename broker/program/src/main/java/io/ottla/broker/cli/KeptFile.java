@@ -1,8 +1,14 @@
 package io.ottla.broker.cli;
 
 import io.ottla.storage.dirs.PartitionFolder;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.CutRecords;
+import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.ControlType;
@@ -21,14 +27,17 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A file with batches that a follower or a recovery has cut off a log. */
+/** A file with batches that a follower or a recovery has cut off a log, or that an operator has given up. */
 final class KeptFile {
     private static final Pattern NAME = Pattern.compile("\\d{20}\\.log\\.cut-.+");
     private static final int UNPACKED_BYTES_MAX = 128 << 20;
+    private static final int BLOCK_BYTES = 1 << 20;
 
     private final Path path;
 
@@ -102,29 +111,78 @@ final class KeptFile {
         String why = switch (file.reason()) {
             case DIVERGED -> "since the leader lacked them; " + file.committedOffsets() + " known as committed";
             case REPAIR -> "to be copied from the leader again";
+            case LOST -> "since they were damaged and given up";
             case REVERSED -> "when the topic became a mirror; kept until you delete it";
         };
         return "offsets " + file.firstOffset() + " to " + (file.endOffset() - 1) + ", truncated at "
                 + Instant.ofEpochMilli(file.cutMs()) + " " + why;
     }
 
-    /** Passes each readable record to {@code to}. Returns the number of bytes that could not be read. */
+    /** Passes each readable record to {@code to}. Returns the number of bytes in damaged batches. */
     int read(Consumer<JsonObject> to) throws IOException {
-        ByteBuffer bytes;
-        try (FileChannel file = FileChannel.open(path)) {
-            bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE));
-        }
+        ByteBuffer bytes = map();
         int unreadable = 0;
         int position = 0;
         while (position < bytes.limit()) {
             boolean isIntact = isIntact(bytes, position);
             int size = isIntact ? sizeAt(bytes, position) : damagedBytesAt(bytes, position);
+            if (!isIntact) {
+                readRemains(bytes, position, size, to);
+            }
             if (!isIntact || !readBatch(RecordBatch.at(bytes, position), to)) {
                 unreadable += size;
             }
             position += size;
         }
         return unreadable;
+    }
+
+    /** A bad sector in a mapping would end the process. So a file that has one is mapped as a copy. */
+    private ByteBuffer map() throws IOException {
+        Disk disk = FileDisk.forThisSystem();
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            if (isReadable(file)) {
+                return map(path);
+            }
+            Path copy = Files.createTempFile("ottla-salvage", null);
+            try {
+                CutRecords.copy(
+                        disk, copy, file.size(), (position, block) -> Sectors.readAround(file, position, block));
+                return map(copy);
+            } finally {
+                disk.delete(copy);
+            }
+        }
+    }
+
+    private static boolean isReadable(DiskFile file) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
+        long position = 0;
+        do {
+            position += Sectors.readUpToError(file, position, block.clear());
+        } while (!block.hasRemaining());
+        return position >= file.size();
+    }
+
+    private static ByteBuffer map(Path readable) throws IOException {
+        try (FileChannel file = FileChannel.open(readable)) {
+            return file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE));
+        }
+    }
+
+    /** Other damaged bytes are skipped, since a flipped bit may be in any record. Given-up ones have no better copy. */
+    private void readRemains(ByteBuffer bytes, int position, int size, Consumer<JsonObject> to) {
+        ByteBuffer damaged = bytes.slice(position, size);
+        Optional<CutFile> lost = facts.filter(file -> file.reason() == CutFile.Reason.LOST);
+        if (lost.isEmpty() && !RecordRemains.hasUnreadableSector(damaged)) {
+            return;
+        }
+        OptionalLong endOffset = position + size < bytes.limit()
+                ? OptionalLong.of(RecordBatch.at(bytes, position + size).baseOffset())
+                : facts.stream().mapToLong(CutFile::endOffset).findFirst();
+        for (RecordRemains.Part part : RecordRemains.in(damaged, endOffset)) {
+            readBatch(part, record -> "damaged", to);
+        }
     }
 
     /** The size that the bytes at the position claim as a batch; 0 if they cannot be one. */
@@ -160,11 +218,16 @@ final class KeptFile {
 
     /** Returns false if the records cannot be unpacked. */
     private boolean readBatch(RecordBatch stored, Consumer<JsonObject> to) {
+        return readBatch(new RecordRemains.Part(stored, true, true), this::stateOf, to);
+    }
+
+    private boolean readBatch(RecordRemains.Part part, Function<BatchRecord, String> state, Consumer<JsonObject> to) {
         try {
-            RecordBatch batch = LegacyBatch.upgraded(stored, UNPACKED_BYTES_MAX);
+            RecordBatch batch = LegacyBatch.upgraded(part.batch(), UNPACKED_BYTES_MAX);
             try (RecordReader records = RecordReader.open(batch, UNPACKED_BYTES_MAX)) {
                 while (records.hasNext()) {
-                    to.accept(toJson(batch, records.next()));
+                    BatchRecord record = records.next();
+                    to.accept(withContent(placeOf(part, record).put("state", state.apply(record)), batch, record));
                 }
             }
             return true;
@@ -173,14 +236,23 @@ final class KeptFile {
         }
     }
 
-    private JsonObject toJson(RecordBatch batch, BatchRecord record) {
-        boolean isCommitted = facts.isPresent() && record.offset() < facts.get().highWatermark();
-        JsonObject json = new JsonObject()
-                .put("partition", partitionName())
-                .put("offset", record.offset())
-                .put("leaderEpoch", batch.partitionLeaderEpoch())
-                .put("timestamp", record.timestamp())
-                .put("state", isCommitted ? "committed" : "unconfirmed");
+    private String stateOf(BatchRecord record) {
+        return facts.isPresent() && record.offset() < facts.get().highWatermark() ? "committed" : "unconfirmed";
+    }
+
+    private JsonObject placeOf(RecordRemains.Part part, BatchRecord record) {
+        JsonObject json = new JsonObject().put("partition", partitionName());
+        if (part.hasOffsets()) {
+            json.put("offset", record.offset());
+        }
+        if (part.hasHeader()) {
+            json.put("leaderEpoch", LegacyMessage.headerOf(part.batch()).partitionLeaderEpoch())
+                    .put("timestamp", record.timestamp());
+        }
+        return json;
+    }
+
+    private static JsonObject withContent(JsonObject json, RecordBatch batch, BatchRecord record) {
         if (batch.isTransactional()) {
             json.put("transactionOf", batch.producerId());
         }

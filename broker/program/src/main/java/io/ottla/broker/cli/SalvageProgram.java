@@ -154,7 +154,7 @@ final class SalvageProgram extends Command {
         try {
             int unreadableBytes = new KeptFile(file).read(out::println);
             if (unreadableBytes > 0) {
-                complain("skipped " + unreadableBytes + " damaged bytes of " + file);
+                complain("could not read all records in " + unreadableBytes + " damaged bytes of " + file);
             }
         } catch (IOException refused) {
             cannotRead(file, refused);

@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.log.CutFile;
 import java.io.ByteArrayOutputStream;
@@ -11,8 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command {@code ottla salvage} on a file with the offsets 7 to 9, of which 7 was committed. */
@@ -89,6 +94,70 @@ class SalvageTest {
         assertThat(run("salvage", "--records", data.toString())).isZero();
         assertThat(lines()).hasSize(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("damaged bytes");
+    }
+
+    /** Two batches have the offsets 10 to 29 and 30 to 49. The sector begins in one record, and ends in another. */
+    @ParameterizedTest
+    @CsvSource({"14, 17", "27, 33", "28, 48", "11, 29", "45, 49"})
+    void theRecordsBesideAnUnreadableSectorArePrinted(int firstHit, int lastHit) throws Exception {
+        byte[] bytes = twoBatches(Compression.NONE);
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        int start = text.indexOf("value " + firstHit);
+        int end = Math.min(bytes.length, start + (text.indexOf("value " + lastHit) - start) / 16 * 16 + 16);
+
+        List<Map<String, Object>> printed = salvageWithSector(bytes, start, end);
+
+        assertThat(printed)
+                .map(record -> record.get("offset"))
+                .isEqualTo(LongStream.range(10, 50)
+                        .filter(offset -> offset < firstHit || offset > lastHit)
+                        .boxed()
+                        .toList());
+        assertThat(printed).allSatisfy(record -> {
+            assertThat(record.get("value")).isEqualTo(valueAt((Long) record.get("offset")));
+            assertThat(record.get("state")).isIn("damaged", "committed");
+        });
+        assertThat(printed).anyMatch(record -> record.get("state").equals("damaged"));
+    }
+
+    @Test
+    void aCompressedBatchGivesOnlyTrueRecordsFromBeforeTheSector() throws Exception {
+        byte[] bytes = twoBatches(Compression.gzip().build());
+
+        List<Map<String, Object>> printed = salvageWithSector(bytes, bytes.length - 32, bytes.length - 16);
+
+        assertThat(printed)
+                .hasSizeBetween(20, 39)
+                .allMatch(record -> record.get("value").equals(valueAt((Long) record.get("offset"))));
+    }
+
+    private static String valueAt(long offset) {
+        return "value " + offset + " ".repeat(40);
+    }
+
+    private static byte[] twoBatches(Compression compression) {
+        ByteBuffer all = ByteBuffer.allocate(10_000);
+        for (long baseOffset : List.of(10, 30)) {
+            SimpleRecord[] records = LongStream.range(baseOffset, baseOffset + 20)
+                    .mapToObj(offset -> new SimpleRecord(5, valueAt(offset).getBytes(StandardCharsets.UTF_8)))
+                    .toArray(SimpleRecord[]::new);
+            all.put(MemoryRecords.withRecords(baseOffset, compression, records).buffer());
+        }
+        return Arrays.copyOf(all.array(), all.position());
+    }
+
+    private List<Map<String, Object>> salvageWithSector(byte[] bytes, int start, int end) throws Exception {
+        for (int position = start; position < end; position++) {
+            bytes[position] = (byte) Sectors.FILLER.charAt((position - start) % Sectors.FILLER.length());
+        }
+        Path lost = file.resolveSibling(new CutFile(10, 1_000, 50, 50, 0, CutFile.Reason.LOST).name());
+        Files.write(lost, bytes);
+        assertThat(run("salvage", "--records", lost.toString())).isZero();
+        List<Map<String, Object>> records = new ArrayList<>();
+        for (String line : lines()) {
+            records.add(Json.object(line));
+        }
+        return records;
     }
 
     @Test

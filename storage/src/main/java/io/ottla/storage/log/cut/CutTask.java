@@ -3,6 +3,7 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.Shortage;
@@ -87,7 +88,7 @@ public record CutTask(
                         disk,
                         copyOf(piece),
                         piece.sizeBytes() - piece.position(),
-                        (position, block) -> segment.read(piece.position() + position, block));
+                        (position, block) -> Sectors.readAround(segment, piece.position() + position, block));
             }
         }
     }

@@ -13,7 +13,6 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentPages;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -52,16 +51,15 @@ public final class ColdRead {
     private int goodBytes;
     private long nextOffset;
     private boolean lackedFiles;
-    private boolean isReadError;
     private Optional<Damage> damage = Optional.empty();
 
     /** The extent of a check. */
     public enum Check {
-        /** Finds the batches that a client cannot read. For a log without other replicas. */
+        /** Finds the batches that a client cannot read, such as those with a bad sector. For a log without other replicas. */
         RECORDS,
         /** Also finds wrong leader epochs and missing files, and ends before known damage, which may be a hole. */
         REPLICA,
-        /** Also counts an error of the disk as damage, such as a bad sector. For reads that the owner does not repeat. */
+        /** Also tries known read errors again, and finds files that the disk cannot open. For reads that the owner does not repeat. */
         SCRUB
     }
 
@@ -106,14 +104,15 @@ public final class ColdRead {
             refuse(0, damaged.damage());
         } catch (IOException | RuntimeException | OutOfMemoryError refused) {
             if (isLossOfFile(refused)) {
-                isReadError = !(refused instanceof NoSuchFileException || refused instanceof EOFException);
+                String description =
+                        "Segment " + view.baseOffset() + " in " + source.folder() + " cannot be read: " + refused;
                 refuse(
                         0,
                         new Damage(
                                 fromOffset,
                                 Damage.SEGMENT_END,
-                                "Segment " + view.baseOffset() + " in " + source.folder() + " cannot be read: "
-                                        + refused));
+                                description,
+                                !(refused instanceof NoSuchFileException)));
             } else {
                 lackedFiles = refused instanceof OutOfFilesException;
                 LOG.info("Could not read ahead in {}", source.folder(), refused);
@@ -184,7 +183,7 @@ public final class ColdRead {
         // it.
         long from = Math.min(
                 Math.min(found.fromOffset(), nextOffset), source.expected().endOffset() - 1);
-        damage = Optional.of(new Damage(from, Math.max(found.toOffset(), nextOffset + 1), found.description()));
+        damage = Optional.of(found.between(from, Math.max(found.toOffset(), nextOffset + 1)));
     }
 
     /** The offset up to which the log is checked. Without progress and without damage, the read has failed. */
@@ -241,10 +240,5 @@ public final class ColdRead {
     /** The damage after the good bytes. */
     public Optional<Damage> damage() {
         return damage;
-    }
-
-    /** True if the {@link #damage} is an error of the disk, which may pass. */
-    public boolean isReadError() {
-        return isReadError;
     }
 }

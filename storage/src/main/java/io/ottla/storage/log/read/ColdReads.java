@@ -11,6 +11,7 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.storage.segment.SegmentPages;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -87,13 +88,13 @@ public final class ColdReads {
     private ColdRead read(long startOffset, int maxBytes, int aheadBytes, ColdRead.Check check) {
         int index = log.segments.floor(startOffset);
         long endOffset = log.endOfSegment(index);
-        boolean isRetry = check == ColdRead.Check.SCRUB && log.health.hasOnlyReadErrors();
+        List<OffsetRange> known = check == ColdRead.Check.SCRUB ? log.health.lastingDamage() : log.health.damage();
         SegmentCheck.Expected expected = switch (check) {
             case RECORDS -> new SegmentCheck.Expected(endOffset, endOffset, new LeaderEpochCache());
             case REPLICA, SCRUB ->
                 new SegmentCheck.Expected(
                         endOffset,
-                        isRetry ? endOffset : Math.min(endOffset, nextDamage(startOffset)),
+                        Math.min(endOffset, nextDamage(known, startOffset)),
                         log.epochs.cache().copyFor(log.segments.get(index).baseOffset(), endOffset));
         };
         ColdRead.Source source = new ColdRead.Source(
@@ -113,8 +114,8 @@ public final class ColdReads {
                 : ColdRead.Age.HISTORY;
     }
 
-    private long nextDamage(long offset) {
-        for (OffsetRange range : log.health.damage()) {
+    private static long nextDamage(List<OffsetRange> known, long offset) {
+        for (OffsetRange range : known) {
             if (range.toOffset() > offset) {
                 return Math.max(offset, range.fromOffset());
             }
@@ -166,19 +167,23 @@ public final class ColdReads {
 
     /** True if the offset is in the log, and its records are unchecked or not in memory. */
     private boolean isCold(long offset, int wanted) {
-        return offset >= log.localStartOffset()
-                && offset < log.logEndOffset()
-                && (!log.cached.has(offset, wanted, log.environment.cacheClock().age()) || isEvicted(offset, wanted));
+        if (offset < log.localStartOffset() || offset >= log.logEndOffset()) {
+            return false;
+        }
+        int index = log.segments.floor(offset);
+        if (new SegmentPages(log.segments.get(index)).takeFailedRead()) {
+            distrust();
+        }
+        return !log.cached.has(offset, wanted, log.environment.cacheClock().age()) || isEvicted(offset, index, wanted);
     }
 
     /** Asks the kernel, unless the records were in memory a moment ago. So readers at the log's end never ask. */
-    private boolean isEvicted(long offset, int wanted) {
+    private boolean isEvicted(long offset, int index, int wanted) {
         long moment = log.environment.moment();
         if (log.justUsed.has(offset, wanted, moment)
                 || !log.environment.disk().pages().canTell()) {
             return false;
         }
-        int index = log.segments.floor(offset);
         try {
             long toOffset = new SegmentPages(log.segments.get(index)).cachedUpTo(offset, wanted, AHEAD_BYTES_MAX);
             if (toOffset > offset) {

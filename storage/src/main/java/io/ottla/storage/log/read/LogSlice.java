@@ -18,6 +18,8 @@ import java.util.function.Predicate;
  *
  * <p>If the reader's limit of bytes cuts the slice short, its last batch may be incomplete. Clients expect that, since
  * Kafka does the same.
+ *
+ * <p>A bad sector can fail a slice in the middle of a response. The log then checks its records before the next read.
  */
 public final class LogSlice implements Records, ReadResult {
     private final PinnedFile file;
@@ -102,7 +104,13 @@ public final class LogSlice implements Records, ReadResult {
             return 0;
         }
         long start = position + alreadySent;
-        long sent = file.file().transferTo(start, left, target);
+        long sent;
+        try {
+            sent = file.file().transferTo(start, left, target);
+        } catch (IOException failed) {
+            file.noteFailedRead();
+            throw failed;
+        }
         if (sent <= 0 && file.file().size() <= start) {
             throw new EOFException("the log was truncated while a slice of it was being sent");
         }
@@ -134,7 +142,13 @@ public final class LogSlice implements Records, ReadResult {
         }
         int limit = target.limit();
         target.limit(target.position() + bytes);
-        int count = file.file().read(position + alreadyCopied, target);
+        int count;
+        try {
+            count = file.file().read(position + alreadyCopied, target);
+        } catch (IOException failed) {
+            file.noteFailedRead();
+            throw failed;
+        }
         target.limit(limit);
         if (count < bytes) {
             throw new EOFException("the log was truncated while a slice of it was being read");

@@ -189,9 +189,7 @@ public final class OffsetSearch {
     private Optional<FoundOffset> lookInto(LogSegment segment, BatchPlace place, Predicate<TimedRecords> wanted)
             throws IOException {
         ByteBuffer bytes = Bytes.allocate(place.endPosition() - place.position());
-        if (segment.read(place.position(), bytes) < bytes.capacity()) {
-            throw segment.damagedAt(place.baseOffset(), place.position(), "the file ends within it");
-        }
+        segment.readBatches(place.baseOffset(), place.position(), bytes);
         RecordBatch batch = RecordBatch.at(bytes, 0);
         boolean isLegacy = LegacyMessage.hasMagic(batch);
         if (isLegacy && !LegacyMessage.isCompressed(bytes)) {

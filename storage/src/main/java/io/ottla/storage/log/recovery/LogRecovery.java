@@ -46,6 +46,7 @@ import org.slf4j.Logger;
  *       transaction then counts as committed, unless the transaction index lists it as aborted.
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
  *       keeps the later batches, since the other replicas may be damaged there. So does one that knew of the damage.
+ *       Every log keeps the batches after a bad sector.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -223,7 +224,7 @@ public final class LogRecovery {
         boolean flushed = index < firstUnflushed;
         boolean last = index == segments.count() - 1;
         int indexEntries = segment.offsetEntries();
-        if (flushed) {
+        if (flushed || segment.hasBadIndexSector()) {
             segment.emptyIndexes();
         }
         SegmentEnd end = segment.recover(
@@ -301,13 +302,17 @@ public final class LogRecovery {
                         >= segments.get(index + 1).baseOffset();
         boolean isWhole = folder.expected().has(Kept.ALL_WRITES)
                 && listCheck.sizeOf(segment).orElse(-1) == segment.sizeBytes();
-        boolean isEndOfLog = !flushed && !isKnown && !isWhole && end.nextOffset() >= request.flushedEndOffset();
+        boolean mayBeTorn = !flushed && !isKnown && !isWhole && !end.isReadError();
+        boolean isEndOfLog = mayBeTorn && end.nextOffset() >= request.flushedEndOffset();
         if (isEndOfLog) {
             takeOutFrom(index + 1);
         }
         if (isEndOfLog || index == segments.count() - 1) {
             health.markAtMost(LogTrust.UNSURE);
-            cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
+            cut.cutOff(
+                    segment,
+                    end,
+                    end.hasBatchAfter() || end.isReadError() || end.nextOffset() < request.flushedEndOffset());
         } else {
             LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
             health.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());

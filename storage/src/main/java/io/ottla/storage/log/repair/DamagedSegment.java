@@ -10,9 +10,9 @@ import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.wire.batch.RecordBatch;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +36,9 @@ final class DamagedSegment {
 
     /** The position after the last batch that was read or confirmed; {@link #UNKNOWN} after one that was not. */
     private int position;
+
+    /** True if the last damage that {@link #read} has returned is a read error. */
+    private boolean isReadError;
 
     /**
      * @param batches sound ones; may be empty
@@ -63,15 +66,39 @@ final class DamagedSegment {
         Optional<OffsetRange> known = plan.damage().stream()
                 .filter(range -> range.toOffset() > offset)
                 .findFirst();
+        isReadError = known.filter(range -> plan.lastingDamage().stream().noneMatch(range::overlaps))
+                .isPresent();
+        return known.isPresent() && known.get().contains(offset)
+                ? Piece.ofDamage(known.get().toOffset())
+                : tryToCheck(offset, known);
+    }
+
+    /** True if the last damage that {@link #read} has returned may pass. */
+    boolean isReadError() {
+        return isReadError;
+    }
+
+    /**
+     * The first batches of a hole, if they are intact after all: only an index was damaged, or a read error has passed.
+     * Damage up to the segment's end may be an outdated version of the file, whose batches prove nothing.
+     */
+    ByteBuffer intactStartOf(OffsetRange hole) throws ShortageException {
+        OffsetRange rest = new OffsetRange(hole.toOffset(), Damage.SEGMENT_END);
+        return hole.toOffset() < plan.range().toOffset()
+                ? tryToCheck(hole.fromOffset(), Optional.of(rest)).batches()
+                : ByteBuffer.allocate(0);
+    }
+
+    private Piece tryToCheck(long offset, Optional<OffsetRange> known) throws ShortageException {
         try {
-            return known.isPresent() && known.get().contains(offset)
-                    ? Piece.ofDamage(known.get().toOffset())
-                    : check(offset, known);
+            return check(offset, known);
         } catch (CorruptLogException damaged) {
+            isReadError = damaged.damage().isReadError();
             return Piece.ofDamage(damaged.damage().toOffset());
         } catch (ShortageException passing) {
             throw passing;
-        } catch (IOException unreadable) {
+        } catch (IOException unopened) {
+            isReadError = !(unopened instanceof NoSuchFileException);
             return Piece.ofDamage(Damage.SEGMENT_END);
         }
     }
@@ -91,9 +118,12 @@ final class DamagedSegment {
         int start = first.get().position();
         SegmentCheck.Result result = new SegmentCheck(segment, new SegmentCheck.Expected(endOffset, stopOffset, epochs))
                 .run(offset, first.get(), 0, (long) start + PIECE_BYTES);
-        ByteBuffer batches = bytesAt(start, result.endPosition() - start);
+        ByteBuffer batches = ByteBuffer.allocate(result.endPosition() - start);
+        segment.readBatches(offset, start, batches);
+        batches.flip();
         position = batches.hasRemaining() ? result.endPosition() : position;
         if (result.damage().isPresent()) {
+            isReadError = result.damage().get().isReadError();
             return new Piece(batches, OptionalLong.of(result.damage().get().toOffset()), false);
         }
         return result.nextOffset() < stopOffset
@@ -184,21 +214,15 @@ final class DamagedSegment {
     }
 
     private Optional<ByteBuffer> next(int count) {
-        try {
-            return position == UNKNOWN || count > segment.sizeBytes() - position
-                    ? Optional.empty()
-                    : Optional.of(bytesAt(position, count));
-        } catch (IOException unreadable) {
+        if (position == UNKNOWN || count > segment.sizeBytes() - position) {
             return Optional.empty();
         }
-    }
-
-    private ByteBuffer bytesAt(int start, int count) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(count);
-        if (count > 0 && segment.read(start, bytes) < count) {
-            throw new EOFException("Segment " + segment.baseOffset() + " in " + plan.folder() + " is too short");
+        try {
+            return segment.readAround(position, bytes) < count ? Optional.empty() : Optional.of(bytes.flip());
+        } catch (IOException unopened) {
+            return Optional.empty();
         }
-        return bytes.flip();
     }
 
     void close() {

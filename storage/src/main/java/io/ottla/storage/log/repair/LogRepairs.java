@@ -113,12 +113,18 @@ public final class LogRepairs {
                 earlier,
                 range,
                 damageIn(range),
+                log.health.lastingDamage(),
                 log.health.rebuild(),
                 log.epochs.entries(),
                 log.config().segments(),
                 coldReads.rewrites());
         log.health.noteRepairRuns(true);
-        return new SegmentRepair(plan, new RepairedProducers(log, compactor.everCleanedOffset(), nowMs));
+        int committedEpoch = log.epochs.at(log.highWatermark() - 1).orElse(0);
+        return new SegmentRepair(
+                plan,
+                new RepairedProducers(log, compactor.everCleanedOffset(), nowMs),
+                new DroppedBytes(plan, log.highWatermark(), Math.max(0, committedEpoch), nowMs),
+                compactor.isCompacted());
     }
 
     private List<OffsetRange> damageIn(OffsetRange segment) {
@@ -168,11 +174,14 @@ public final class LogRepairs {
             SegmentSwap swap = new SegmentSwap(log, flusher, reader, repair.facts());
             if (!repair.fitsLog && !rebuilds.tryToBeginAt(range.fromOffset(), nowMs)) {
                 swap.discard();
+                repair.dropped.discard();
                 return false;
             }
             if (swap.replace(1, nowMs).isPresent()) {
+                repair.dropped.discard();
                 return false;
             }
+            repair.dropped.files().forEach(log::addCutFile);
             repair.otherEpochs.forEach((epoch, offsets) -> log.epochs.correct(offsets, epoch));
             if (repair.endOffset() < repair.plan.range().toOffset()) {
                 addEmptySegmentAfter(repair, nowMs);
@@ -204,6 +213,7 @@ public final class LogRepairs {
         log.health.noteRepairRuns(false);
         guard.runBeside("repairing", () -> {
             new SegmentSwap(log, flusher, reader, repair.plan.segment()).discard();
+            repair.dropped.discard();
             return null;
         });
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param earlier the segments before it. They are read only if the producers' snapshot at its start is lost
  * @param range its offsets, without those below the log's start
  * @param damage the known damage within the range, ascending
+ * @param lastingDamage the log's damage without its read errors
  * @param rebuild empty if only this segment is repaired
  * @param rewrites how often the log's files had been compacted or truncated
  */
@@ -27,6 +28,7 @@ record RepairPlan(
         List<SegmentFacts> earlier,
         OffsetRange range,
         List<OffsetRange> damage,
+        List<OffsetRange> lastingDamage,
         Optional<Rebuild> rebuild,
         List<EpochEntry> epochs,
         SegmentConfig config,

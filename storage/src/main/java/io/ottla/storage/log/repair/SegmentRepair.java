@@ -35,7 +35,9 @@ public final class SegmentRepair {
 
     final RepairPlan plan;
     final RepairedProducers producers;
+    final DroppedBytes dropped;
 
+    private final boolean isCompacted;
     private final LeaderEpochCache epochs;
     private final DamagedSegment old;
 
@@ -78,7 +80,9 @@ public final class SegmentRepair {
         LACKS_PRODUCERS
     }
 
-    SegmentRepair(RepairPlan plan, RepairedProducers producers) {
+    SegmentRepair(RepairPlan plan, RepairedProducers producers, DroppedBytes dropped, boolean isCompacted) {
+        this.dropped = dropped;
+        this.isCompacted = isCompacted;
         this.plan = plan;
         this.producers = producers;
         this.epochs = new LeaderEpochCache(plan.epochs());
@@ -89,6 +93,11 @@ public final class SegmentRepair {
 
     public OffsetRange wanted() {
         return new OffsetRange(claimedOffset.orElse(nextOffset), damagedToOffset);
+    }
+
+    /** True if the {@link #wanted} offsets are damaged by a read error, which may pass. */
+    public boolean isReadError() {
+        return old.isReadError();
     }
 
     /** True if the {@link #wanted} offsets belong to a {@link Rebuild}, which takes them without any terms. */
@@ -184,27 +193,43 @@ public final class SegmentRepair {
 
     /**
      * Leaves out the {@link #wanted} offsets below {@code toOffset}, which an operator has given up. A marker among them is
-     * corrected, or else {@linkplain LostMarkers made anew}.
+     * corrected, or else {@linkplain LostMarkers made anew}. The damaged bytes are {@linkplain DroppedBytes kept}.
      */
     public Next leaveOut(long toOffset) {
         return step(() -> {
             if (claimedOffset.isEmpty()) {
-                OffsetRange hole = new OffsetRange(nextOffset, Math.min(toOffset, damagedToOffset));
-                Optional<RecordBatch> marker = old.correctedMarker(hole);
-                if (marker.isPresent()) {
-                    old.pass(marker.get(), true);
-                    write(marker.get().bytes());
-                } else {
-                    for (RecordBatch made : LostMarkers.in(hole, plan, epochs, producers)) {
-                        write(made.bytes());
-                    }
-                    nextOffset = hole.toOffset();
-                }
+                leaveOut(new OffsetRange(nextOffset, Math.min(toOffset, damagedToOffset)));
                 differs = true;
             }
             claimedOffset = Optional.empty();
             return next();
         });
+    }
+
+    private void leaveOut(OffsetRange hole) throws IOException {
+        ByteBuffer intact = old.intactStartOf(hole);
+        if (intact.hasRemaining()) {
+            write(intact);
+            return;
+        }
+        Optional<RecordBatch> marker = old.correctedMarker(hole);
+        if (marker.isPresent()) {
+            old.pass(marker.get(), true);
+            write(marker.get().bytes());
+            return;
+        }
+        for (RecordBatch made : LostMarkers.in(hole, plan, epochs, producers)) {
+            write(made.bytes());
+        }
+        dropped.add(hole);
+        nextOffset = hole.toOffset();
+    }
+
+    /** A gap in a source that is not compacted has given-up records. This replica may have other bytes of them. */
+    private void noteGapUpTo(long toOffset) {
+        if (!isCompacted && nextOffset < toOffset) {
+            dropped.add(new OffsetRange(nextOffset, toOffset));
+        }
     }
 
     private Optional<Next> passGap(SourceTerms terms) {
@@ -213,6 +238,7 @@ public final class SegmentRepair {
             return Optional.of(Next.MISFIT);
         }
         differs |= !isConfirmed;
+        noteGapUpTo(damagedToOffset);
         nextOffset = damagedToOffset;
         return Optional.empty();
     }
@@ -247,6 +273,7 @@ public final class SegmentRepair {
                     new OffsetRange(batch.baseOffset(), batch.nextOffset()),
                     (first, later) -> new OffsetRange(first.fromOffset(), later.toOffset()));
         }
+        noteGapUpTo(batch.baseOffset());
         old.pass(batch, isConfirmed);
         write(batch.bytes());
         if (old.confirmsGapUpTo(damagedToOffset)) {
@@ -288,6 +315,7 @@ public final class SegmentRepair {
 
     private Next finish() throws IOException {
         written.finish();
+        dropped.write();
         producers.advanceTo(nextOffset);
         fitsLog = plan.rebuild().isPresent() || producers.fitLog(plan, nextOffset);
         return Next.SWAP;

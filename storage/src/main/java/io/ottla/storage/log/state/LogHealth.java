@@ -5,7 +5,6 @@ import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,9 @@ public final class LogHealth {
     private LogTrust trust;
     private List<OffsetRange> damage;
 
-    private boolean hasOnlyReadErrors;
+    /** The part of the damage that no later read can clear. The rest consists of read errors. */
+    private List<OffsetRange> lasting;
+
     private List<OffsetRange> doubtedGaps = List.of();
     private long hiddenEndOffset;
     private boolean isRepairRunning;
@@ -29,6 +30,7 @@ public final class LogHealth {
     public LogHealth(LogCondition condition) {
         this.trust = condition.trust();
         this.damage = condition.withoutRebuild();
+        this.lasting = damage;
     }
 
     /** Calls {@code listener} after each change. From now on, the log also keeps a list of its segments. */
@@ -43,7 +45,7 @@ public final class LogHealth {
 
     /** The facts for the next start. It tries again where the disk has only refused to read. */
     public LogCondition condition() {
-        LogCondition condition = new LogCondition(trust, hasOnlyReadErrors ? List.of() : damage);
+        LogCondition condition = new LogCondition(trust, lasting);
         return rebuild.map(condition::withRebuild).orElse(condition);
     }
 
@@ -52,7 +54,7 @@ public final class LogHealth {
     }
 
     public void mark(LogTrust trust) {
-        change(trust, damage);
+        change(trust, damage, lasting);
     }
 
     /** Lowers the trust to {@code limit}, unless it is lower already. */
@@ -74,30 +76,38 @@ public final class LogHealth {
         if (fromOffset >= toOffset) {
             return false;
         }
-        boolean becomesLasting = hasOnlyReadErrors();
-        hasOnlyReadErrors = false;
-        if (becomesLasting && onChange != null) {
-            onChange.run();
-        }
-        return add(fromOffset, toOffset);
+        OffsetRange range = new OffsetRange(fromOffset, toOffset);
+        List<OffsetRange> before = damage;
+        change(trust, range.addedTo(damage), range.addedTo(lasting));
+        return !damage.equals(before);
     }
 
     /** Like {@link #noteDamage}, for records that the disk has refused to read. */
     public boolean noteReadError(OffsetRange range) {
-        hasOnlyReadErrors |= damage.isEmpty();
-        return add(range.fromOffset(), range.toOffset());
+        return change(trust, range.addedTo(damage), lasting);
     }
 
-    /** True if the log is damaged, but may prove sound when it is read again. */
-    public boolean hasOnlyReadErrors() {
-        return hasOnlyReadErrors && isDamaged();
+    /** The damage without the {@link #readErrors}. */
+    public List<OffsetRange> lastingDamage() {
+        return lasting;
     }
 
-    /** Takes back the first read errors, after these offsets were read and found sound. */
-    public void noteReadable(long fromOffset, long toOffset) {
-        if (hasOnlyReadErrors() && fromOffset <= damage.getFirst().fromOffset()) {
-            keepDamageWithin(toOffset, Long.MAX_VALUE);
+    /** The damaged ranges that may prove intact when they are read again, ascending. */
+    public List<OffsetRange> readErrors() {
+        List<OffsetRange> rest = damage;
+        for (OffsetRange range : lasting) {
+            rest = range.removedFrom(rest);
         }
+        return rest;
+    }
+
+    /** Takes back the read errors at these offsets, which were read and found intact. */
+    public void noteReadable(OffsetRange range) {
+        List<OffsetRange> rest = range.removedFrom(damage);
+        for (OffsetRange stays : lasting) {
+            rest = stays.addedTo(rest);
+        }
+        change(trust, rest, lasting);
     }
 
     /** True while a repair writes a segment, even if the damage is gone meanwhile. Compaction would use the same files. */
@@ -110,12 +120,7 @@ public final class LogHealth {
     }
 
     public void noteRepaired(OffsetRange repaired) {
-        List<OffsetRange> kept = new ArrayList<>();
-        for (OffsetRange range : damage) {
-            range.within(new OffsetRange(-1, repaired.fromOffset())).ifPresent(kept::add);
-            range.within(new OffsetRange(repaired.toOffset(), Long.MAX_VALUE)).ifPresent(kept::add);
-        }
-        change(trust, kept);
+        change(trust, repaired.removedFrom(damage), repaired.removedFrom(lasting));
     }
 
     /** The repair that writes many segments again. Until its end, the producers' state may be wrong. */
@@ -128,23 +133,6 @@ public final class LogHealth {
         if (onChange != null) {
             onChange.run();
         }
-    }
-
-    private boolean add(long fromOffset, long toOffset) {
-        List<OffsetRange> all = new ArrayList<>();
-        long from = fromOffset;
-        long to = toOffset;
-        for (OffsetRange known : damage) {
-            if (known.toOffset() < fromOffset || known.fromOffset() > toOffset) {
-                all.add(known);
-            } else {
-                from = Math.min(from, known.fromOffset());
-                to = Math.max(to, known.toOffset());
-            }
-        }
-        all.add(new OffsetRange(from, to));
-        all.sort(Comparator.comparingLong(OffsetRange::fromOffset));
-        return change(trust, all);
     }
 
     /**
@@ -204,27 +192,28 @@ public final class LogHealth {
             }
         }
         rebuild = rebuild.map(progress -> progress.within(logStartOffset, logEndOffset));
-        keepDamageWithin(logStartOffset, logEndOffset);
+        change(trust, within(damage, logStartOffset, logEndOffset), within(lasting, logStartOffset, logEndOffset));
     }
 
-    private void keepDamageWithin(long logStartOffset, long logEndOffset) {
+    private static List<OffsetRange> within(List<OffsetRange> ranges, long logStartOffset, long logEndOffset) {
         List<OffsetRange> kept = new ArrayList<>();
-        for (OffsetRange range : damage) {
+        for (OffsetRange range : ranges) {
             long from = Math.max(range.fromOffset(), logStartOffset);
             long to = Math.min(range.toOffset(), logEndOffset);
             if (from < to) {
                 kept.add(new OffsetRange(from, to));
             }
         }
-        change(trust, kept);
+        return kept;
     }
 
-    private boolean change(LogTrust newTrust, List<OffsetRange> newDamage) {
-        if (newTrust == trust && newDamage.equals(damage)) {
+    private boolean change(LogTrust newTrust, List<OffsetRange> newDamage, List<OffsetRange> newLasting) {
+        if (newTrust == trust && newDamage.equals(damage) && newLasting.equals(lasting)) {
             return false;
         }
         trust = newTrust;
         damage = List.copyOf(newDamage);
+        lasting = List.copyOf(newLasting);
         if (onChange != null) {
             onChange.run();
         }

@@ -95,7 +95,7 @@ public final class ProducerAppends {
                     header.baseOffset(), position, "a control batch cannot have " + header.sizeInBytes() + " bytes");
         }
         ByteBuffer whole = ByteBuffer.allocate(header.sizeInBytes());
-        segment.read(position, whole);
+        segment.readBatches(header.baseOffset(), position, whole);
         try {
             return marker(RecordBatch.at(whole, 0), header.baseOffset()).map(ProducerAppend.class::cast);
         } catch (MalformedMessage unreadable) {

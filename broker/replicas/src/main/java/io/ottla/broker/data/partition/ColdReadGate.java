@@ -27,7 +27,6 @@ public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
     private final TimedReads timed;
-    private final ReadRetries retries;
     private Skips skips = (partition, damage, offset) -> false;
     private boolean open;
 
@@ -40,7 +39,6 @@ public final class ColdReadGate {
         this.table = table;
         this.readers = readers;
         this.timed = new TimedReads(table, readers);
-        this.retries = new ReadRetries(table);
     }
 
     /**
@@ -212,10 +210,7 @@ public final class ColdReadGate {
     /** Notes the result of a read, and returns the number of good bytes. */
     private int ended(Partition partition, ColdRead read, ShardTurn turn) {
         int goodBytes = partition.log().coldReads().ended(read);
-        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, read.isReadError(), turn));
-        if (read.isReadError()) {
-            retries.begin(partition, turn);
-        }
+        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, turn));
         return goodBytes;
     }
 
@@ -274,7 +269,8 @@ public final class ColdReadGate {
                 // The next offset is in the next segment, or in damage that is known now.
                 readAgain(partition, read.nextOffset(), turn);
             } else {
-                reader.failed(ErrorCode.CORRUPT_MESSAGE);
+                reader.failed(
+                        PartitionFailures.errorFor(partition, read.damage().get()));
             }
         }
 

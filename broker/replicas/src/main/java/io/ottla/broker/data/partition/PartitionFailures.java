@@ -39,6 +39,7 @@ public final class PartitionFailures {
 
     private final PartitionTable table;
     private final PartitionKnowledge knowledge;
+    private final ReadRetries retries;
     private final Set<Path> unclosedDirs = new HashSet<>();
     private final Map<TopicPartition, Cause> offlineAlone = new ConcurrentHashMap<>();
     private final Map<TopicPartition, OpeningFailure> unopened = new ConcurrentHashMap<>();
@@ -56,6 +57,7 @@ public final class PartitionFailures {
     PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
         this.table = table;
         this.knowledge = knowledge;
+        this.retries = new ReadRetries(table);
     }
 
     /**
@@ -112,23 +114,15 @@ public final class PartitionFailures {
 
     /** Notes damage that was found in a file. The partition stays online. */
     public void damaged(Partition partition, Damage damage, ShardTurn turn) {
-        damaged(partition, damage, false, turn);
-    }
-
-    void damaged(Partition partition, Damage damage, boolean isReadError, ShardTurn turn) {
-        partition
-                .log()
-                .coldReads()
-                .rangeOf(damage)
-                .ifPresentOrElse(
-                        range -> {
-                            if (!isReadError) {
-                                note(partition, range, damage.description(), turn);
-                            } else if (partition.log().health().noteReadError(range)) {
-                                tell(partition, range, damage.description(), turn);
-                            }
-                        },
-                        () -> LOG.info("{} is damaged outside its records: {}", partition, damage.description()));
+        Optional<OffsetRange> range = partition.log().coldReads().rangeOf(damage);
+        if (range.isEmpty()) {
+            LOG.info("{} is damaged outside its records: {}", partition, damage.description());
+        } else if (!damage.isReadError()) {
+            note(partition, range.get(), damage.description(), turn);
+        } else if (partition.log().health().noteReadError(range.get())) {
+            retries.begin(partition, turn);
+            tell(partition, range.get(), damage.description(), turn);
+        }
     }
 
     private void note(Partition partition, OffsetRange range, String description, ShardTurn turn) {
@@ -171,9 +165,16 @@ public final class PartitionFailures {
                     refused instanceof Shortage && !partition.leadership().leads();
             return hasRecords ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR;
         }
-        damaged(partition, ((CorruptLogException) failure).damage(), turn);
-        // Clients retry after a storage error, and another replica may lead by then.
-        return partition.leadership().replicated() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.CORRUPT_MESSAGE;
+        Damage damage = ((CorruptLogException) failure).damage();
+        damaged(partition, damage, turn);
+        return errorFor(partition, damage);
+    }
+
+    /** Clients retry after a storage error. Another replica may lead by then, or the disk may deliver again. */
+    static ErrorCode errorFor(Partition partition, Damage damage) {
+        return partition.leadership().replicated() || damage.isReadError()
+                ? ErrorCode.KAFKA_STORAGE_ERROR
+                : ErrorCode.CORRUPT_MESSAGE;
     }
 
     /**

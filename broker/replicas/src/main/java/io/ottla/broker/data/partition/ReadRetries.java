@@ -2,8 +2,11 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.segment.Damage;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,31 +29,40 @@ final class ReadRetries {
         this.table = table;
     }
 
-    /** Called after a read error. The retries go on until the log has no read errors, or has lasting damage. */
+    /** Called after a read error. The retries go on until the log has none. */
     void begin(Partition partition, ShardTurn turn) {
         if (retried.add(partition)) {
-            turn.timers().at(turn.nowMs() + FIRST_PAUSE_MS, nowMs -> retry(partition));
+            turn.timers().at(turn.nowMs() + FIRST_PAUSE_MS, nowMs -> retry(partition, 0));
         }
     }
 
-    private void retry(Partition partition) {
+    /** Reads a piece of the first read error from {@code fromOffset} on. After the last one, the next round waits. */
+    private void retry(Partition partition, long fromOffset) {
         PartitionLog log = partition.log();
-        if (table.online(partition.name()) != partition || !log.health().hasOnlyReadErrors()) {
+        List<OffsetRange> errors =
+                table.online(partition.name()) == partition ? log.health().readErrors() : List.of();
+        if (errors.isEmpty()) {
             retried.remove(partition);
             return;
         }
-        long fromOffset = log.health().damage().getFirst().fromOffset();
-        long startOffset = Math.max(fromOffset, log.tier().localStartOffset());
+        OffsetRange error = errors.stream()
+                .filter(range -> range.toOffset() > fromOffset)
+                .findFirst()
+                .orElse(errors.getFirst());
+        long startOffset = Math.max(error.fromOffset(), log.tier().localStartOffset());
         table.coldReads().scrub(partition, startOffset, PIECE_BYTES, (read, turn) -> {
-            boolean isReadable =
-                    log.coldReads().isCurrent(read) && read.damage().isEmpty() && read.nextOffset() > fromOffset;
+            long readableOffset = read.damage().map(Damage::fromOffset).orElse(read.nextOffset());
+            boolean isReadable = log.coldReads().isCurrent(read) && readableOffset > startOffset;
             if (isReadable) {
-                log.health().noteReadable(fromOffset, read.nextOffset());
+                log.health().noteReadable(new OffsetRange(error.fromOffset(), readableOffset));
                 if (!log.health().isDamaged() && lines.admits(turn)) {
                     LOG.info("{} needs no repair: its disk delivers the records again", partition);
                 }
             }
-            turn.timers().at(turn.nowMs() + (isReadable ? 0 : PAUSE_MS), nowMs -> retry(partition));
+            long nextOffset = isReadable ? readableOffset : error.toOffset();
+            boolean goesOn = log.health().readErrors().stream().anyMatch(range -> range.toOffset() > nextOffset);
+            turn.timers()
+                    .at(turn.nowMs() + (goesOn ? 0 : PAUSE_MS), nowMs -> retry(partition, goesOn ? nextOffset : 0));
         });
     }
 }

@@ -16,6 +16,7 @@ import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.repair.SegmentRepair;
 import io.ottla.storage.log.repair.SegmentRepair.Next;
 import io.ottla.storage.log.repair.SourceTerms;
+import io.ottla.storage.segment.Damage;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -180,9 +181,10 @@ final class RepairAttempt {
 
     /** The copy may have met damage that no reader has. An operator can give it up only once the log knows of it. */
     private void lackSource(OffsetRange wanted) {
-        // A read error must stay one, since it may pass.
-        if (!repair.takesAll() && !log.health().hasOnlyReadErrors()) {
-            log.health().noteDamage(wanted.fromOffset(), wanted.toOffset());
+        if (!repair.takesAll()) {
+            String description = "Its repair has found that no other replica delivers them";
+            Damage damage = new Damage(wanted.fromOffset(), wanted.toOffset(), description, repair.isReadError());
+            table.failures().damaged(partition, damage, turn);
         }
         end(new RepairOutcome.NoSource(wanted.fromOffset()));
     }

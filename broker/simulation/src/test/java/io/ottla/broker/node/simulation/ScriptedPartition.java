@@ -192,14 +192,29 @@ final class ScriptedPartition implements AutoCloseable {
 
     /** Fetches from a node as a consumer with {@code read_committed}. */
     FetchResponse.PartitionData read(int node, long offset) {
+        List<FetchResponse> answers = fetch(node, offset);
+        await("the fetch is answered", () -> !answers.isEmpty());
+        return Requests.only(answers.getFirst());
+    }
+
+    /** Like {@link #read}, but empty if the node closes the connection. */
+    Optional<FetchResponse.PartitionData> tryToRead(int node, long offset) {
+        List<FetchResponse> answers = fetch(node, offset);
+        for (int waitedMs = 0; answers.isEmpty() && waitedMs < 1_000; waitedMs += 50) {
+            cluster.run(50);
+        }
+        return answers.stream().findFirst().map(Requests::only);
+    }
+
+    /** Returns the list that gets the response. */
+    private List<FetchResponse> fetch(int node, long offset) {
         FetchRequest request = Requests.fetchRequest(KeyedWriter.TOPIC, Requests.at(index, offset))
                 .isolationLevel(READ_COMMITTED)
                 .minBytes(1)
                 .maxWaitMs(500);
         List<FetchResponse> answers = new ArrayList<>();
         node(node).<FetchResponse>handle(ApiKey.FETCH, Requests.FETCH, request, answers::add);
-        await("the fetch is answered", () -> !answers.isEmpty());
-        return Requests.only(answers.getFirst());
+        return answers;
     }
 
     /** Damages the first batch of a segment, or undoes that. */

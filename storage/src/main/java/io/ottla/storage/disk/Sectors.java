@@ -1,0 +1,107 @@
+package io.ottla.storage.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+
+/**
+ * Reads files that may have bad sectors. An unreadable sector is a corrupt sector: it costs its own bytes, and the reader
+ * finds the damage by its usual checks. Any thread may call these methods.
+ *
+ * <pre>
+ *   file               a b x d        x: a sector that gives an I/O error
+ *   readUpToError      a b
+ *   readAround         a b ? d        ?: the FILLER
+ * </pre>
+ */
+public final class Sectors {
+    /** Stands for unreadable bytes, repeated. A repetition begins at each multiple of its length in the source file. */
+    public static final String FILLER = "<--unreadable-->";
+
+    private static final byte[] FILLER_BYTES = FILLER.getBytes(StandardCharsets.US_ASCII);
+
+    /** After this many bad sectors in a row, a search takes growing steps. A dead disk fails all, each perhaps slowly. */
+    private static final int SINGLE_STEPS = 16;
+
+    private Sectors() {}
+
+    /** True if the device has failed to deliver bytes. False if the file is closed, missing or forbidden, for example. */
+    public static boolean isReadError(IOException refused) {
+        return !(refused instanceof ShortageException
+                || refused instanceof NoPermissionException
+                || refused instanceof ClosedChannelException
+                || refused instanceof FileSystemException);
+    }
+
+    /** Like {@link DiskFile#read}, but ends before a bad sector as at the end of the file. */
+    public static int readUpToError(DiskFile file, long position, ByteBuffer target) throws IOException {
+        int start = target.position();
+        int limit = target.limit();
+        // A kernel may fail a whole read for one sector, so the rest is read one sector at a time.
+        boolean goesOn = !tryToRead(file, position, target);
+        while (goesOn && target.position() < limit) {
+            long next = position + target.position() - start;
+            target.limit((int) Math.min(limit, target.position() + endOfSector(file, next) - next));
+            goesOn = tryToRead(file, next, target) && !target.hasRemaining();
+            target.limit(limit);
+        }
+        return target.position() - start;
+    }
+
+    /** Like {@link DiskFile#read}, with the {@link #FILLER} for bad sectors. For copies, and for bytes that are checked. */
+    public static int readAround(DiskFile file, long position, ByteBuffer target) throws IOException {
+        long next = position + readUpToError(file, position, target);
+        while (target.hasRemaining() && next < file.size()) {
+            long readable = nextReadable(file, next, Math.min(file.size(), next + target.remaining()));
+            for (; next < readable; next++) {
+                target.put(FILLER_BYTES[(int) (next % FILLER_BYTES.length)]);
+            }
+            next += readUpToError(file, next, target);
+        }
+        return (int) (next - position);
+    }
+
+    /** The start of the first readable sector after the one with the byte {@code unreadable}; at most {@code end}. */
+    public static long nextReadable(DiskFile file, long unreadable, long end) throws IOException {
+        long sectorBytes = file.sectorBytes();
+        long bad = unreadable / sectorBytes;
+        long step = 1;
+        for (int tried = 1; !isReadableOrEnd(file, (bad + step) * sectorBytes, end); tried++) {
+            bad += step;
+            step = tried < SINGLE_STEPS ? 1 : 2 * step;
+        }
+        long good = bad + step;
+        while (good - bad > 1) {
+            long middle = (bad + good) / 2;
+            if (isReadableOrEnd(file, middle * sectorBytes, end)) {
+                good = middle;
+            } else {
+                bad = middle;
+            }
+        }
+        return Math.min(end, good * sectorBytes);
+    }
+
+    private static boolean isReadableOrEnd(DiskFile file, long position, long end) throws IOException {
+        return position >= end || tryToRead(file, position, ByteBuffer.allocate(1));
+    }
+
+    private static long endOfSector(DiskFile file, long position) {
+        return (position / file.sectorBytes() + 1) * file.sectorBytes();
+    }
+
+    /** Returns false after a read error. The target may then have some of the bytes before the bad sector. */
+    private static boolean tryToRead(DiskFile file, long position, ByteBuffer target) throws IOException {
+        try {
+            file.read(position, target);
+            return true;
+        } catch (IOException refused) {
+            if (!isReadError(refused)) {
+                throw refused;
+            }
+            return false;
+        }
+    }
+}
