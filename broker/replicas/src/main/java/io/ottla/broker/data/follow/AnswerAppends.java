@@ -3,7 +3,6 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -16,8 +15,6 @@ import java.util.function.Predicate;
  * shard serves its other partitions in between. Owned by the shard.
  */
 final class AnswerAppends {
-    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
-
     private final PartitionTable table;
     private final GapGate gaps;
     private final RequestCycle request;
@@ -25,8 +22,8 @@ final class AnswerAppends {
     private final TurnBudget budget = new TurnBudget();
     private final Deque<Piece> rest = new ArrayDeque<>();
 
-    /** Records that continue a log which ends at {@code endOffset}. */
-    private record Piece(CopiedPartition one, PartitionData data, ByteBuffer records, long endOffset) {}
+    /** The last {@code records} of a response, which continue a log that ends at {@code endOffset}. */
+    record Piece(CopiedPartition one, PartitionData data, Verdict.Append verdict, ByteBuffer records, long endOffset) {}
 
     AnswerAppends(PartitionTable table, GapGate gaps, RequestCycle request, Predicate<CopiedPartition> isCurrent) {
         this.table = table;
@@ -44,10 +41,9 @@ final class AnswerAppends {
         return !rest.isEmpty();
     }
 
-    void append(CopiedPartition one, PartitionData data, ShardTurn turn) {
-        ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
-        one.copied(records.remaining());
-        append(new Piece(one, data, records, one.partition().log().logEndOffset()), turn);
+    void append(CopiedPartition one, PartitionData data, Verdict.Append verdict, ShardTurn turn) {
+        one.copied(verdict.records().remaining());
+        append(new Piece(one, data, verdict, verdict.records(), one.partition().log().logEndOffset()), turn);
     }
 
     /** Runs {@code then} at the end of the turn that stages the last records. */
@@ -80,32 +76,32 @@ final class AnswerAppends {
     private void append(Piece piece, ShardTurn turn) {
         CopiedPartition one = piece.one();
         Partition partition = one.partition();
-        PartitionData data = piece.data();
+        Verdict.Append verdict = piece.verdict();
         LogCopier.Staged batches = table.failures()
                 .guarded(
                         partition,
                         turn,
                         () -> stage(piece, turn),
                         () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
-        one.staged(batches, data.highWatermark(), data.logStartOffset());
+        one.staged(batches, verdict.highWatermark(), verdict.logStartOffset());
         if (!isCurrent.test(one)) {
             return;
         }
         ByteBuffer records = piece.records();
         int bytes = records.remaining() - batches.restBytes();
-        partition.probe().copied(partition.name(), bytes, Math.max(0, data.highWatermark() - batches.endOffset()));
+        partition.probe().copied(partition.name(), bytes, Math.max(0, verdict.highWatermark() - batches.endOffset()));
         table.touch(partition, turn);
         if (bytes > 0) {
             budget.spendWrite();
         }
         if (batches.restBytes() > 0) {
-            rest.add(new Piece(
-                    one, data, records.slice(records.position() + bytes, batches.restBytes()), batches.endOffset()));
+            ByteBuffer later = records.slice(records.position() + bytes, batches.restBytes());
+            rest.add(new Piece(one, piece.data(), verdict, later, batches.endOffset()));
         }
     }
 
     private LogCopier.Staged stage(Piece piece, ShardTurn turn) {
         BooleanSupplier mayPassGap = gaps.answered(piece.one(), piece.data(), piece.records(), request.sentMs(), turn);
-        return LogCopier.stage(piece.one(), piece.endOffset(), piece.records(), mayPassGap, budget, turn.nowMs());
+        return LogCopier.stage(piece, mayPassGap, budget, turn.nowMs());
     }
 }

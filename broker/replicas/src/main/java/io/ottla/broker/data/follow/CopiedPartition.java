@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.storage.Invariant;
 import io.ottla.broker.data.partition.DirtyCheckpoints;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
@@ -20,6 +21,8 @@ final class CopiedPartition {
 
     private final Partition partition;
     private final GapPermit permit;
+
+    private FollowState state = FollowState.STARTING;
 
     /** The position in the last request, or null if the leader was not asked yet. */
     private FetchPosition asked;
@@ -55,6 +58,15 @@ final class CopiedPartition {
 
     Partition partition() {
         return partition;
+    }
+
+    FollowState state() {
+        return state;
+    }
+
+    void enter(FollowState next) {
+        Invariant.check(next.mayFollow(state), "a followed partition passes its states in order", state);
+        state = next;
     }
 
     GapPermit permit() {

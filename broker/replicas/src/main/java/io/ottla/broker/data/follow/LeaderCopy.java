@@ -51,6 +51,10 @@ final class LeaderCopy {
         backlogs.remove(partition.id());
     }
 
+    FollowState stateOf(Partition partition) {
+        return fresh.stateOf(partition.id()).or(() -> catchUp.stateOf(partition.id())).orElse(FollowState.STOPPED);
+    }
+
     /** Runs {@code task} when the requests that may still name a removed partition have ended. */
     void afterLastFetch(Partition partition, Runnable task) {
         fresh.afterLastFetch(partition.id(), () -> catchUp.afterLastFetch(partition.id(), task));

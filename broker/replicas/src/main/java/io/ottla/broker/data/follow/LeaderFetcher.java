@@ -22,7 +22,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies partitions from their leader, over one kind of lane. Owned by a shard, and copies only this shard's partitions.
- * Has one request in flight at a time ({@link RequestCycle}), and takes the steps that {@link AnswerTable} chooses.
+ *
+ * <p>The fetcher runs two state machines. Each partition has a {@link FollowState}, which the {@link Verdict} on a
+ * response changes. All partitions share one request at a time, which has a {@link RequestCycle}. So there are three
+ * kinds of waits:
+ *
+ * <pre>
+ *   one partition sits out     {@link #pause}, ended by {@link #endPause}
+ *   the request has failed     {@link #pauseRequests}
+ *   the request awaits a flush {@link FlushWait}
+ * </pre>
  */
 final class LeaderFetcher {
     /** The number of failures in a row after which a warning is logged. Fewer are normal while leaders change. */
@@ -43,24 +52,20 @@ final class LeaderFetcher {
     private final LeaderSession session;
     private final LeaderCopy owner;
     private final AnswerAppends appends;
+    private final FlushWait flushWait;
     private final RequestCycle request = new RequestCycle();
 
     private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
-    /** The partitions without errors in the last answer, until their records are written. */
-    private final List<CopiedPartition> answered = new ArrayList<>();
+    /** The partitions in {@link FollowState.Appending}, and those that have stopped in that state. */
+    private final List<CopiedPartition> appending = new ArrayList<>();
 
     /** The partitions that were removed while the request was open, with the leader epoch that it may name. */
     private final Map<ReplicaId, Integer> removed = new HashMap<>();
 
     /** The tasks that wait for the end of the open request. */
-    private final Queue<Runnable> afterAnswer = new ArrayDeque<>();
+    private final Queue<Runnable> afterResponse = new ArrayDeque<>();
 
-    /** True while the timer of {@link #lookForFlush} runs. A request may be in flight meanwhile. */
-    private boolean looksForFlush;
-
-    private boolean listensForFlush;
-
-    /** The steady time of the last answer. */
+    /** The steady time of the last response. */
     private long answeredMs;
 
     LeaderFetcher(
@@ -78,28 +83,31 @@ final class LeaderFetcher {
         this.session = new LeaderSession(settings);
         this.owner = owner;
         this.appends = new AnswerAppends(table, repair.gaps(), request, this::isCurrent);
+        this.flushWait = new FlushWait(table, this::goOn);
     }
 
-    void add(CopiedPartition one, ShardTurn turn) {
+    void add(CopiedPartition replica, ShardTurn turn) {
         if (copied.isEmpty() && !request.isInFlight()) {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
             session.restart();
         }
-        copied.put(one.partition().id(), one);
-        begin(one, turn);
+        copied.put(replica.partition().id(), replica);
+        begin(replica, turn);
     }
 
     /** Passes on a partition between two of its fetches. */
-    void handOver(CopiedPartition one, LeaderFetcher next, ShardTurn turn) {
-        copied.remove(one.partition().id());
-        one.changeLane();
-        next.add(one, turn);
+    void handOver(CopiedPartition replica, LeaderFetcher next, ShardTurn turn) {
+        copied.remove(replica.partition().id());
+        sitOut(replica, FollowState.STARTING);
+        replica.changeLane();
+        next.add(replica, turn);
     }
 
     /** Goes on with a partition that was left out of the requests, unless it was removed meanwhile. */
-    void resume(CopiedPartition one, ShardTurn turn) {
-        if (isCurrent(one)) {
-            begin(one, turn);
+    void resume(CopiedPartition replica, ShardTurn turn) {
+        if (isCurrent(replica)) {
+            replica.enter(FollowState.STARTING);
+            begin(replica, turn);
         }
     }
 
@@ -108,46 +116,86 @@ final class LeaderFetcher {
      * offset. If {@code flush.messages} requires a flush of these records, the partition is named only after the flush.
      * It also waits until an earlier truncation or write has ended.
      */
-    private void begin(CopiedPartition one, ShardTurn turn) {
+    private void begin(CopiedPartition replica, ShardTurn turn) {
         boolean awaitsCut =
-                repair.isBusy(one.partition()) || one.partition().log().writes().isUnderWay();
-        if (awaitsCut || one.partition().awaitsFlush()) {
-            boolean lacksRoom = !awaitsCut && table.isFlushPostponed(one.partition());
+                repair.isBusy(replica.partition()) || replica.partition().log().writes().isUnderWay();
+        if (awaitsCut || replica.partition().awaitsFlush()) {
+            boolean lacksRoom = !awaitsCut && table.isFlushPostponed(replica.partition());
             if (lacksRoom) {
-                one.partition().noteNoRoom();
+                replica.partition().noteNoRoom();
             }
             int pauseMs = awaitsCut || lacksRoom
                     ? SLOW_DISK_PAUSE_MS
-                    : table.writes().paces().isSlow(one.partition()) ? WRITE_PAUSE_MS : 1;
-            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> resume(one, turn));
+                    : table.writes().paces().isSlow(replica.partition()) ? WRITE_PAUSE_MS : 1;
+            pause(replica, new FollowState.AwaitingDisk(pauseMs), turn);
             return;
         }
-        Optional<GapSource> doubted = one.doubtedSource();
+        Optional<GapSource> doubted = replica.doubtedSource();
         if (doubted.isPresent()) {
-            repair.checkGaps(one, doubted.get(), fault -> repaired(one, fault, turn));
+            sitOut(replica, FollowState.CHECKING_GAPS);
+            repair.checkGaps(replica, doubted.get(), fault -> repaired(replica, fault, turn));
             return;
         }
-        offer(one, turn);
+        offer(replica, turn);
         turn.atEndOfBurst(this::goOn);
     }
 
-    private void offer(CopiedPartition one, ShardTurn turn) {
-        if (owner.admits(this, one, turn)) {
-            session.include(one);
-        } else {
-            session.exclude(one.partition().id());
+    /** The "next fetch" of {@link FollowState}. */
+    private void offer(CopiedPartition replica, ShardTurn turn) {
+        if (owner.admits(this, replica, turn)) {
+            replica.enter(FollowState.FETCHING);
+            session.include(replica);
+        } else if (isCurrent(replica)) {
+            sitOut(replica, FollowState.PARKED);
         }
     }
 
-    void remove(ReplicaId replica) {
-        CopiedPartition one = copied.remove(replica);
-        if (one == null) {
+    /** Leaves a partition out of the requests, so that it does not hold up the others. */
+    private void sitOut(CopiedPartition replica, FollowState state) {
+        replica.enter(state);
+        session.exclude(replica.partition().id());
+    }
+
+    private void pause(CopiedPartition replica, FollowState.Paused state, ShardTurn turn) {
+        sitOut(replica, state);
+        turn.timers().at(turn.nowMs() + state.pauseMs(), nowMs -> endPause(replica, state, turn));
+    }
+
+    /** The partition may have stopped during its pause. */
+    private void endPause(CopiedPartition replica, FollowState.Paused state, ShardTurn turn) {
+        switch (state) {
+            case FollowState.AwaitingDisk disk -> resume(replica, turn);
+            case FollowState.BackingOff backingOff -> resume(replica, turn);
+            case FollowState.AwaitingWrite write -> {
+                if (isCurrent(replica)) {
+                    replica.enter(FollowState.APPENDING);
+                }
+                appending.add(replica);
+                turn.atEndOfBurst(this::goOn);
+            }
+            case FollowState.Throttled throttled -> {
+                if (isCurrent(replica)) {
+                    askAgain(replica, 0, turn);
+                    turn.atEndOfBurst(this::goOn);
+                }
+            }
+        }
+    }
+
+    /** The state of a partition; empty if this fetcher does not copy it. */
+    Optional<FollowState> stateOf(ReplicaId id) {
+        return Optional.ofNullable(copied.get(id)).map(CopiedPartition::state);
+    }
+
+    void remove(ReplicaId id) {
+        CopiedPartition replica = copied.remove(id);
+        if (replica == null) {
             return;
         }
-        if (request.isInFlight() && one.asked() != null) {
-            removed.put(replica, one.askedEpoch());
+        if (request.isInFlight() && replica.asked() != null) {
+            removed.put(id, replica.askedEpoch());
         }
-        session.exclude(replica);
+        sitOut(replica, FollowState.STOPPED);
         if (request.state() == RequestCycle.State.OPEN) {
             // The lane repeats the partition's position in each of its requests, until this fetch has ended.
             request.hurried();
@@ -163,42 +211,42 @@ final class LeaderFetcher {
     }
 
     /** Runs {@code task} as soon as no open request names a removed partition. */
-    void afterLastFetch(ReplicaId replica, Runnable task) {
-        if (removed.containsKey(replica)) {
-            afterAnswer.add(task);
+    void afterLastFetch(ReplicaId id, Runnable task) {
+        if (removed.containsKey(id)) {
+            afterResponse.add(task);
         } else {
             task.run();
         }
     }
 
-    private boolean isCurrent(CopiedPartition one) {
-        return copied.get(one.partition().id()) == one;
+    private boolean isCurrent(CopiedPartition replica) {
+        return copied.get(replica.partition().id()) == replica;
     }
 
     /**
      * Sends the next request, or hurries the open one. A request tells the leader that this broker has all records of
-     * the last answer. So these records are first written, and flushed if {@code flush.messages} asks for it.
+     * the last response. So these records are first written, and flushed if {@code flush.messages} asks for it.
      */
     private void goOn(ShardTurn turn) {
         if (appends.hasRest()) {
             return;
         }
-        answered.removeIf(this::noteIfOver);
+        appending.removeIf(this::releaseIfStopped);
         boolean awaitsFlush = false;
-        for (CopiedPartition one : answered) {
-            if (one.partition().log().writes().borrowsBuffers()) {
+        for (CopiedPartition replica : appending) {
+            if (replica.partition().log().writes().borrowsBuffers()) {
                 // The table writes the staged records at the end of this burst. This method runs again after that.
                 turn.atEndOfBurst(this::goOn);
                 return;
             }
-            awaitsFlush |= isFlushedSoon(one);
+            awaitsFlush |= isFlushedSoon(replica);
         }
-        if (awaitsFlush && turn.steadyMs() - answeredMs < SLOW_DISK_PAUSE_MS) {
-            lookForFlush(turn);
+        if (awaitsFlush && turn.steadyMs() - answeredMs < FlushWait.TIMEOUT_MS) {
+            flushWait.begin(turn);
             return;
         }
-        answered.forEach(one -> settle(one, turn));
-        answered.clear();
+        appending.forEach(replica -> settle(replica, turn));
+        appending.clear();
         switch (request.state()) {
             case READY -> send(turn);
             case OPEN -> hurry();
@@ -227,107 +275,74 @@ final class LeaderFetcher {
         }
     }
 
-    /** Tells if a partition is no longer copied. Its unwritten records are copied, since the answer will be freed. */
-    private boolean noteIfOver(CopiedPartition one) {
-        boolean isOver = !isCurrent(one);
-        if (isOver && one.partition().log().writes().borrowsBuffers()) {
-            one.partition().log().writes().copyBorrowed();
+    /** Tells if a partition is no longer copied. Its unwritten records are copied, since the response will be freed. */
+    private boolean releaseIfStopped(CopiedPartition replica) {
+        boolean hasStopped = !isCurrent(replica);
+        if (hasStopped && replica.partition().log().writes().borrowsBuffers()) {
+            replica.partition().log().writes().copyBorrowed();
         }
-        return isOver;
+        return hasStopped;
     }
 
     /**
      * True if the next request must wait for the flush of a partition. If its disk is full or slow, the other
      * partitions do not wait for it.
      */
-    private boolean isFlushedSoon(CopiedPartition one) {
-        return one.partition().awaitsFlush()
-                && !table.isFlushPostponed(one.partition())
-                && !table.writes().paces().isSlow(one.partition());
+    private boolean isFlushedSoon(CopiedPartition replica) {
+        return replica.partition().awaitsFlush()
+                && !table.isFlushPostponed(replica.partition())
+                && !table.writes().paces().isSlow(replica.partition());
     }
 
-    /** The timer ends the wait for a flush that takes long. The other partitions then go on. */
-    private void lookForFlush(ShardTurn turn) {
-        if (!listensForFlush) {
-            listensForFlush = true;
-            table.afterNextFlush(() -> {
-                listensForFlush = false;
-                turn.atEndOfBurst(this::goOn);
-            });
-        }
-        if (!looksForFlush) {
-            looksForFlush = true;
-            turn.timers().at(turn.nowMs() + SLOW_DISK_PAUSE_MS, nowMs -> {
-                looksForFlush = false;
-                turn.atEndOfBurst(this::goOn);
-            });
-        }
-    }
-
-    /** Leaves a partition out of the requests until its slow disk has taken the records, so that the others go on. */
-    private void settleAfterWrite(CopiedPartition one, ShardTurn turn) {
-        session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + WRITE_PAUSE_MS, nowMs -> {
-            answered.add(one);
-            turn.atEndOfBurst(this::goOn);
-        });
-    }
-
-    private void settle(CopiedPartition one, ShardTurn turn) {
-        if (isCurrent(one) && one.partition().log().hasStaged()) {
-            settleAfterWrite(one, turn);
+    /** Ends {@link FollowState.Appending}: commits, and chooses the partition's next state. */
+    private void settle(CopiedPartition replica, ShardTurn turn) {
+        if (isCurrent(replica) && replica.partition().log().hasStaged()) {
+            pause(replica, new FollowState.AwaitingWrite(WRITE_PAUSE_MS), turn);
             return;
         }
-        long startOffset = one.partition().log().logStartOffset();
+        long startOffset = replica.partition().log().logStartOffset();
         Optional<Fault> fault = table.failures()
                 .guarded(
-                        one.partition(),
+                        replica.partition(),
                         turn,
-                        () -> one.settle(table.dirtyCheckpoints(), turn.steadyMs()),
+                        () -> replica.settle(table.dirtyCheckpoints(), turn.steadyMs()),
                         () -> LOG_FAILED);
-        if (one.partition().log().logStartOffset() > startOffset) {
-            deleteBeforeStart(one, turn);
+        if (replica.partition().log().logStartOffset() > startOffset) {
+            deleteBeforeStart(replica, turn);
         }
         // Consumers on this broker may wait for the new high watermark or log start.
-        table.waits().changed(one.partition().name(), turn);
-        if (!isCurrent(one)) {
+        table.waits().changed(replica.partition().name(), turn);
+        if (!isCurrent(replica)) {
             return;
         }
         if (fault.isPresent()) {
-            retryLater(one, fault.get(), turn);
-        } else if (one.partition().awaitsFlush()) {
-            session.exclude(one.partition().id());
-            begin(one, turn);
+            backOff(replica, fault.get(), turn);
+        } else if (replica.partition().awaitsFlush()) {
+            begin(replica, turn);
         } else {
-            one.succeeded();
-            askAgain(one, one.copiedBytes(), turn);
+            replica.succeeded();
+            askAgain(replica, replica.copiedBytes(), turn);
         }
     }
 
     /** Frees the disk as soon as the leader has, and not only at this broker's next check of the retention. */
-    private void deleteBeforeStart(CopiedPartition one, ShardTurn turn) {
-        Partition partition = one.partition();
+    private void deleteBeforeStart(CopiedPartition replica, ShardTurn turn) {
+        Partition partition = replica.partition();
         turn.timers().at(turn.nowMs(), nowMs -> {
-            if (isCurrent(one) && partition.log().retention().hasSegmentBeforeStart()) {
+            if (isCurrent(replica) && partition.log().retention().hasSegmentBeforeStart()) {
                 table.failures().guarded(partition, turn, () -> table.applyRetentionSoon(partition, turn));
             }
         });
     }
 
     /** Names a partition in the next request, or after a pause if it is behind and throttled. */
-    private void askAgain(CopiedPartition one, int copiedBytes, ShardTurn turn) {
-        long pauseMs = owner.pauseMs(one, copiedBytes, turn);
+    private void askAgain(CopiedPartition replica, int copiedBytes, ShardTurn turn) {
+        long pauseMs = owner.pauseMs(replica, copiedBytes, turn);
         if (pauseMs == 0) {
-            offer(one, turn);
-            return;
+            offer(replica, turn);
+        } else {
+            pause(replica, new FollowState.Throttled(pauseMs), turn);
         }
-        session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
-            if (isCurrent(one)) {
-                askAgain(one, 0, turn);
-                turn.atEndOfBurst(this::goOn);
-            }
-        });
     }
 
     private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
@@ -340,12 +355,12 @@ final class LeaderFetcher {
         } catch (RuntimeException unforeseen) {
             // Nothing else would send the next request. A new session names all partitions at their present ends.
             session.restart();
-            pause(settings.backoffMs(), turn);
+            pauseRequests(settings.backoffMs(), turn);
             LOG.error("Could not process a response from broker {}, and asks again", leader, unforeseen);
         }
         appends.finish(turn, this::goOn);
-        while (!afterAnswer.isEmpty()) {
-            afterAnswer.remove().run();
+        while (!afterResponse.isEmpty()) {
+            afterResponse.remove().run();
         }
     }
 
@@ -360,7 +375,7 @@ final class LeaderFetcher {
                 boolean mayBeSession = session.isOpen();
                 session.restart();
                 if (!mayBeSession) {
-                    pause(RECONNECT_PAUSE_MS, turn);
+                    pauseRequests(RECONNECT_PAUSE_MS, turn);
                 }
             }
         } else {
@@ -369,11 +384,11 @@ final class LeaderFetcher {
             long pauseMs = refused
                     ? ((Outcome.Refused<FetchResponse>) outcome).refusal().retryMs()
                     : 0;
-            pause(Math.max(pauseMs, RECONNECT_PAUSE_MS), turn);
+            pauseRequests(Math.max(pauseMs, RECONNECT_PAUSE_MS), turn);
         }
     }
 
-    private void pause(long pauseMs, ShardTurn turn) {
+    private void pauseRequests(long pauseMs, ShardTurn turn) {
         request.paused();
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
             request.resumed();
@@ -383,56 +398,55 @@ final class LeaderFetcher {
 
     private void copy(FetchableTopicResponse topic, ShardTurn turn) {
         for (PartitionData data : topic.partitions()) {
-            CopiedPartition one = session.get(new ReplicaId(topic.topicId(), data.partitionIndex()));
-            if (one != null) {
-                copy(one, data, turn);
+            CopiedPartition replica = session.get(new ReplicaId(topic.topicId(), data.partitionIndex()));
+            if (replica != null && replica.state() instanceof FollowState.Fetching) {
+                copy(replica, data, turn);
             }
         }
     }
 
-    private void copy(CopiedPartition one, PartitionData data, ShardTurn turn) {
-        if (!one.endsWhereItAsked()) {
-            session.include(one);
+    private void copy(CopiedPartition replica, PartitionData data, ShardTurn turn) {
+        if (!replica.endsWhereItAsked()) {
+            session.include(replica);
             return;
         }
-        Step step = AnswerTable.stepFor(data, one.asked(), one.partition().log().highWatermark(), repair.maySkip(one));
-        switch (step) {
-            case Step.Append append -> {
-                answered.add(one);
-                appends.append(one, data, turn);
+        var follower = new ResponseCheck.Follower(replica.asked(), replica.partition().highWatermark(), repair.maySkip(replica));
+        switch (ResponseCheck.verdictFor(data, follower)) {
+            case Verdict.Append append -> {
+                replica.enter(FollowState.APPENDING);
+                appending.add(replica);
+                appends.append(replica, data, append, turn);
             }
-            case Step.Wait wait -> retryLater(one, wait.fault(), turn);
-            case Step.Repair change -> {
-                session.exclude(one.partition().id());
-                repair.apply(change, one, turn, fault -> repaired(one, fault, turn));
+            case Verdict.Refuse refuse -> backOff(replica, refuse.fault(), turn);
+            case Verdict.Repair change -> {
+                sitOut(replica, new FollowState.Repairing(change));
+                repair.apply(change, replica, turn, fault -> repaired(replica, fault, turn));
             }
         }
     }
 
-    private void repaired(CopiedPartition one, Optional<Fault> fault, ShardTurn turn) {
-        if (!isCurrent(one)) {
+    private void repaired(CopiedPartition replica, Optional<Fault> fault, ShardTurn turn) {
+        if (!isCurrent(replica)) {
             return;
         }
         if (fault.isEmpty()) {
-            offer(one, turn);
+            offer(replica, turn);
             turn.atEndOfBurst(this::goOn);
         } else {
-            retryLater(one, fault.get(), turn);
+            backOff(replica, fault.get(), turn);
         }
     }
 
-    /** Leaves a partition out of the requests for a while, so that it does not hold up the others. */
-    private void retryLater(CopiedPartition one, Fault fault, ShardTurn turn) {
-        if (one.failed() == FAILURES_TO_TELL && owner.mayWarn(turn)) {
-            LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, fault.why());
+    private void backOff(CopiedPartition replica, Fault fault, ShardTurn turn) {
+        if (replica.failed() == FAILURES_TO_TELL && owner.mayWarn(turn)) {
+            LOG.warn("Cannot copy {} from broker {}, and tries again: {}", replica.partition(), leader, fault.why());
         }
         if (fault.equals(new Fault.Refused(ErrorCode.KAFKA_STORAGE_ERROR))
-                && !one.partition().leadership().inSync()) {
-            table.failures().copyStalled(one.partition());
+                && !replica.partition().leadership().inSync()) {
+            table.failures().copyStalled(replica.partition());
         }
-        owner.failed(one);
+        owner.failed(replica);
         leaders.lookAgain(leader);
-        session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> resume(one, turn));
+        pause(replica, new FollowState.BackingOff(fault, replica.pauseMs(settings.backoffMs())), turn);
     }
 }

@@ -58,14 +58,14 @@ final class LogRepair {
                 && remote.get().skipsAllUploads(one.partition());
     }
 
-    /** Changes a log as {@code step} says. */
-    void apply(Step.Repair step, CopiedPartition one, ShardTurn turn, Ended then) {
-        switch (step) {
-            case Step.Cut cut -> diverged(one, cut, turn, then);
-            case Step.Restart restart -> dropAll(one, turn, then);
-            case Step.FindRange find -> offsetOutOfRange(one, turn, then);
-            case Step.Skip skip -> skipUploaded(one, turn, then);
-            case Step.TrySkip skip -> {
+    /** Changes a log as {@code repair} says. */
+    void apply(Verdict.Repair repair, CopiedPartition one, ShardTurn turn, Ended then) {
+        switch (repair) {
+            case Verdict.Truncate truncate -> diverged(one, truncate, turn, then);
+            case Verdict.Restart restart -> dropAll(one, turn, then);
+            case Verdict.FindRange find -> offsetOutOfRange(one, turn, then);
+            case Verdict.Skip skip -> skipUploaded(one, turn, then);
+            case Verdict.TrySkip skip -> {
                 one.triedToSkip();
                 skipUploaded(one, turn, fault -> then.ended(Optional.empty()));
             }
@@ -97,7 +97,7 @@ final class LogRepair {
     }
 
     /** Removes records that the leader does not have. Beyond {@code theirEnd}, the two logs differ. */
-    private void diverged(CopiedPartition one, Step.Cut theirEnd, ShardTurn turn, Ended then) {
+    private void diverged(CopiedPartition one, Verdict.Truncate theirEnd, ShardTurn turn, Ended then) {
         EpochEndOffset own = one.partition().log().endOffsetForEpoch(theirEnd.epoch());
         long end = own.isDefined() ? Math.min(own.endOffset(), theirEnd.endOffset()) : theirEnd.endOffset();
         cutAt(one, end, turn, then);

@@ -195,6 +195,11 @@ public final class ShardFollower implements PartitionWatcher {
         }
     }
 
+    FollowState stateOf(Partition partition) {
+        Followed now = followed.get(partition.name());
+        return now == null ? FollowState.STOPPED : copies.get(now.leader()).stateOf(partition);
+    }
+
     KeptRecords kept() {
         return kept;
     }

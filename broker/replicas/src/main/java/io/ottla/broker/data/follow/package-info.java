@@ -11,18 +11,19 @@
  *                                                            LeaderConnections ──► lane ──► leader
  *                                                               │ FetchResponse
  *                                                               ▼
- *                                                            AnswerTable, for each partition
- *                                                               │ Step
+ *                                                            ResponseCheck, for each partition
+ *                                                               │ Verdict
  *                                                               ▼
- *                                                            LogCopier: append; LogRepair: cut, restart or skip
+ *                                                            LogCopier: append; LogRepair: truncate, restart or skip
  * </pre>
  *
  * <p>Each {@link io.ottla.broker.shard.Shard} copies its own partitions. It appends all batches of an answer before it
  * sends the next request, because that request tells the leader that this broker has the batches. {@code FollowerCuts}
  * keeps the records that are cut off, if they may be committed.
  *
- * <p>A new answer of a leader is a row in {@code AnswerTable}, and one in its test. A step that fails ends in a
- * {@code Fault}, and the partition sits out that fault's pause.
+ * <p>Begin with {@code FollowState}, which lists a partition's states and transitions, and with the transcripts in
+ * {@code src/test/resources/transcripts/follower}. A new kind of response gets a rule in {@code ResponseCheck}, and a
+ * transcript.
  *
  * <p>A compacted log stops at a gap that may have held a tombstone or a marker ({@code GapPermit}). It is then stale, and
  * {@code data.repair} rebuilds it. A log that has passed a gap depends on the records that replaced those in it. Until

@@ -8,18 +8,19 @@ import static io.ottla.wire.api.ErrorCode.UNKNOWN_SERVER_ERROR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import java.util.Optional;
+import java.nio.ByteBuffer;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchResponse.EpochEndOffset;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One row for each answer of a leader. The leader's epoch is 5. */
-class AnswerTableTest {
-    /** The followers that get the answers. */
+/** One row for each response of a leader. The leader's epoch is 5. */
+class ResponseCheckTest {
+    /** The followers that get the responses. */
     enum Follower {
         COMMITTED(10, 4, 10, false),
         UNCONFIRMED(10, 4, 8, false),
@@ -38,39 +39,38 @@ class AnswerTableTest {
             this.maySkip = maySkip;
         }
 
-        Step stepFor(PartitionData answer) {
-            return AnswerTable.stepFor(
-                    answer, new FetchPosition(5, logEndOffset, lastEpoch, 0), highWatermark, maySkip);
+        Verdict verdictFor(PartitionData response) {
+            var asked = new FetchPosition(5, logEndOffset, lastEpoch, 0);
+            return ResponseCheck.verdictFor(response, new ResponseCheck.Follower(asked, highWatermark, maySkip));
         }
     }
 
     static List<Arguments> rows() {
         return List.of(
-                arguments(Follower.COMMITTED, startsAt(0), new Step.Append()),
-                arguments(Follower.COMMITTED, error(OFFSET_OUT_OF_RANGE), new Step.FindRange()),
-                arguments(Follower.COMMITTED, error(OFFSET_MOVED_TO_TIERED_STORAGE), new Step.Skip()),
+                arguments(Follower.COMMITTED, startsAt(0), appendsNothing(0)),
+                arguments(Follower.COMMITTED, error(OFFSET_OUT_OF_RANGE), new Verdict.FindRange()),
+                arguments(Follower.COMMITTED, error(OFFSET_MOVED_TO_TIERED_STORAGE), new Verdict.Skip()),
                 arguments(Follower.COMMITTED, error(FENCED_LEADER_EPOCH), waitAfter(FENCED_LEADER_EPOCH)),
                 arguments(Follower.COMMITTED, startsAt(0).errorCode(Short.MAX_VALUE), waitAfter(UNKNOWN_SERVER_ERROR)),
-                arguments(Follower.COMMITTED, diverges(0, 7), new Step.Cut(0, 7)),
-                arguments(Follower.COMMITTED, startsAt(10), new Step.Append()),
-                arguments(Follower.UNCONFIRMED, startsAt(10), new Step.Restart()),
-                arguments(Follower.UNCONFIRMED, startsAt(9), new Step.Append()),
-                arguments(Follower.UNCONFIRMED, diverges(3, 7).logStartOffset(10), new Step.Cut(3, 7)),
-                arguments(Follower.IN_LEADERS_EPOCH, startsAt(10), new Step.Append()),
-                arguments(Follower.SKIPPING, startsAt(0), new Step.TrySkip()),
-                arguments(Follower.SKIPPING, error(OFFSET_MOVED_TO_TIERED_STORAGE), new Step.Skip()),
+                arguments(Follower.COMMITTED, diverges(0, 7), new Verdict.Truncate(0, 7)),
+                arguments(Follower.COMMITTED, startsAt(10), appendsNothing(10)),
+                arguments(Follower.UNCONFIRMED, startsAt(10), new Verdict.Restart()),
+                arguments(Follower.UNCONFIRMED, startsAt(9), appendsNothing(9)),
+                arguments(Follower.UNCONFIRMED, diverges(3, 7).logStartOffset(10), new Verdict.Truncate(3, 7)),
+                arguments(Follower.IN_LEADERS_EPOCH, startsAt(10), appendsNothing(10)),
+                arguments(Follower.SKIPPING, startsAt(0), new Verdict.TrySkip()),
+                arguments(Follower.SKIPPING, error(OFFSET_MOVED_TO_TIERED_STORAGE), new Verdict.Skip()),
                 arguments(Follower.SKIPPING, error(NOT_LEADER_OR_FOLLOWER), waitAfter(NOT_LEADER_OR_FOLLOWER)));
     }
 
     @ParameterizedTest(name = "{index}: {0} takes {2}")
     @MethodSource("rows")
-    void anAnswerLeadsToItsStep(Follower follower, PartitionData answer, Step step) {
-        assertThat(follower.stepFor(answer)).isEqualTo(step);
+    void aResponseLeadsToItsVerdict(Follower follower, PartitionData response, Verdict verdict) {
+        assertThat(follower.verdictFor(response)).isEqualTo(verdict);
     }
 
-    @Test
-    void usualAnswersShareOneStep() {
-        assertThat(Follower.COMMITTED.stepFor(startsAt(0))).isSameAs(Follower.UNCONFIRMED.stepFor(startsAt(1)));
+    private static Verdict appendsNothing(long logStartOffset) {
+        return new Verdict.Append(ByteBuffer.allocate(0), 0, Optional.empty(), 0, logStartOffset);
     }
 
     private static PartitionData startsAt(long logStartOffset) {
@@ -85,7 +85,7 @@ class AnswerTableTest {
         return startsAt(0).divergingEpoch(new EpochEndOffset().epoch(epoch).endOffset(endOffset));
     }
 
-    private static Step waitAfter(ErrorCode error) {
-        return new Step.Wait(new Fault.Refused(error));
+    private static Verdict waitAfter(ErrorCode error) {
+        return new Verdict.Refuse(new Fault.Refused(error));
     }
 }
