@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import java.util.ArrayList;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.Shard;
@@ -28,6 +29,9 @@ import java.util.List;
 final class ScriptedLeader implements Leaders {
     /** The fetches that the test has not answered yet. */
     final Deque<FetchRequest> fetches = new ArrayDeque<>();
+
+    /** A line for each request, as the transcripts show it. */
+    final List<String> requests = new ArrayList<>();
 
     /** The number of calls of {@link #endWait}. */
     int hurried;
@@ -63,7 +67,13 @@ final class ScriptedLeader implements Leaders {
         if (leader == id) {
             fetches.add(request);
             waiting.add(then);
+            request.topics().forEach(topic -> topic.partitions().forEach(asked -> requests.add(describe(asked))));
         }
+    }
+
+    private static String describe(FetchRequest.FetchPartition asked) {
+        return "Fetch offset=%d lastEpoch=%d leaderEpoch=%d"
+                .formatted(asked.fetchOffset(), asked.lastFetchedEpoch(), asked.currentLeaderEpoch());
     }
 
     @Override
@@ -74,12 +84,15 @@ final class ScriptedLeader implements Leaders {
     @Override
     public void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then) {
         long offset = end == End.EARLIEST ? earliest : latest;
+        requests.add("ListOffsets " + end + " -> " + offset);
         shard.send(turn -> then.accept(new Outcome.Answered<>(offset, 0), turn));
     }
 
     @Override
     public void endOfEpoch(int leader, TopicPartition partition, int leaderEpoch, int epoch, Receiver<Long> then) {
-        offset(leader, partition, leaderEpoch, End.LATEST, then);
+        long offset = latest;
+        requests.add("OffsetForLeaderEpoch epoch=" + epoch + " -> " + offset);
+        shard.send(turn -> then.accept(new Outcome.Answered<>(offset, 0), turn));
     }
 
     /** The only partition in the oldest of {@link #fetches}. */
