@@ -126,6 +126,10 @@ public final class PrivateTags {
     @CarriedBy({FetchRequest.class, FetchResponse.PartitionData.class})
     public static final int RECEIPT = 15_001;
 
+    /** Protects the fields of a fetch between two brokers from flipped bits. */
+    @CarriedBy({FetchRequest.class, FetchResponse.class})
+    public static final int CHECKSUM = 15_002;
+
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
     public static final int ORPHANS = 15_000;

@@ -1,5 +1,8 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.data.follow.lane.RefusedResponses;
 import io.ottla.broker.control.link.InSyncCommands;
 import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
@@ -34,6 +37,7 @@ final class ReplicationWiring implements BrokerPart {
     private final List<CallsUntilFenced> calls = new ArrayList<>();
     private final Optional<OtherBrokers> others;
     private final Answers answers = new Answers();
+    private volatile Optional<RefusedResponses> refusals = Optional.empty();
     private Optional<CopiedPartitions> copying = Optional.empty();
     private Optional<RemoteRecords> remote = Optional.empty();
 
@@ -81,6 +85,19 @@ final class ReplicationWiring implements BrokerPart {
         return answers;
     }
 
+    /** Empty like {@link #copied}. */
+    Optional<RefusedResponses> refusals() {
+        return refusals;
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return refusals.map(RefusedResponses::recent).orElse(List.of()).stream()
+                .map(series -> Sign.ofBroker(
+                        Sign.Type.RESPONSES_REFUSED, series.count(), Integer.toString(series.brokerId())))
+                .toList();
+    }
+
     /** Lets followers skip the records in tiered storage. Called before {@link #beforeJoin}. */
     void skip(RemoteRecords records) {
         remote = Optional.of(records);
@@ -125,6 +142,8 @@ final class ReplicationWiring implements BrokerPart {
                 service.partitions().shards().size(),
                 Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
         IdleWait idle = IdleWait.of(values.longValue("replica.lag.time.max.ms"), settings.timeoutMs(), this::isOttla);
+        RefusedResponses refused = new RefusedResponses(node.machine()::nowMs, node.metrics().counter(MetricName.of("replica_responses_refused_total")));
+        refusals = Optional.of(refused);
         Lanes lanes = new Lanes(
                 limits,
                 idle,
@@ -135,7 +154,8 @@ final class ReplicationWiring implements BrokerPart {
                         brokers::addressOf,
                         node.id(),
                         brokerEpoch,
-                        settings.timeoutMs()));
+                        settings.timeoutMs(),
+                        refused));
         cluster.whenConfigured(node, configs -> lanes.useAtLeast((Integer) configs.get(FETCHERS)));
         CopiedPartitions copied = new CopiedPartitions(lanes, settings, new CopyThrottle(service.views()::current));
         copied.start(service.partitions(), service::storeRecoveryPoint, remote);

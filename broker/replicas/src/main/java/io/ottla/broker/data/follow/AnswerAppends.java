@@ -42,7 +42,7 @@ final class AnswerAppends {
     }
 
     void append(CopiedPartition one, PartitionData data, Verdict.Append verdict, ShardTurn turn) {
-        one.copied(verdict.records().remaining());
+        one.accepted(verdict);
         append(new Piece(one, data, verdict, verdict.records(), one.partition().log().logEndOffset()), turn);
     }
 
@@ -83,13 +83,13 @@ final class AnswerAppends {
                         turn,
                         () -> stage(piece, turn),
                         () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
-        one.staged(batches, verdict.highWatermark(), verdict.logStartOffset());
+        one.staged(batches);
         if (!isCurrent.test(one)) {
             return;
         }
         ByteBuffer records = piece.records();
         int bytes = records.remaining() - batches.restBytes();
-        partition.probe().copied(partition.name(), bytes, Math.max(0, verdict.highWatermark() - batches.endOffset()));
+        partition.probe().copied(partition.name(), bytes, Math.max(0, verdict.offsets().leaderHighWatermark() - batches.endOffset()));
         table.touch(partition, turn);
         if (bytes > 0) {
             budget.spendWrite();

@@ -31,7 +31,18 @@ final class CopiedPartition {
     private long expectedEnd;
 
     private long leaderHighWatermark;
+    private long commitOffset;
     private long leaderLogStart;
+
+    /** Two responses have told that the leader's log starts here or later. */
+    private long confirmedLogStart;
+
+    /** What the next response must repeat before the follower acts on it. */
+    private Optional<Claim> claim = Optional.empty();
+
+    /** True if the next request must name the position again, since the leader may have got a corrupted one. */
+    private boolean repeatsPosition;
+
     private int copiedBytes;
     private int fetchBytesMax = Integer.MAX_VALUE;
     private int askedBytesMax;
@@ -86,6 +97,7 @@ final class CopiedPartition {
     /** Returns the log's position for the next request. */
     FetchPosition ask() {
         awaitsRebuild = false;
+        repeatsPosition = false;
         askedBytesMax = fetchBytesMax;
         asked = FetchPosition.of(partition);
         return asked;
@@ -104,7 +116,7 @@ final class CopiedPartition {
 
     /** True if the next request would ask for something else than the last. */
     boolean hasNews() {
-        return askedBytesMax != fetchBytesMax || !isWhereItAsked();
+        return repeatsPosition || askedBytesMax != fetchBytesMax || !isWhereItAsked();
     }
 
     /** Forgets the last request, so that no answer fits until the next one. */
@@ -137,16 +149,78 @@ final class CopiedPartition {
         return FetchPosition.of(partition).equals(asked);
     }
 
-    /** Notes an answer whose valid batches will now be written. {@link #settle} follows after the write. */
-    void staged(LogCopier.Staged batches, long highWatermark, long logStartOffset) {
+    ResponseCheck.Follower facts(boolean maySkip) {
+        boolean isInSync = partition.leadership().inSync();
+        return new ResponseCheck.Follower(
+                asked, partition.highWatermark(), leaderHighWatermark, claim, isInSync, maySkip);
+    }
+
+    Optional<Claim> claim() {
+        return claim;
+    }
+
+    /** Remembers the claim of a response, and forgets the earlier claim if the response has settled it. */
+    void noteClaimOf(Verdict verdict) {
+        Optional<Claim> next =
+                switch (verdict) {
+                    case Verdict.Confirm confirm -> Optional.of(confirm.claim());
+                    case Verdict.Append append -> append.claim();
+                    case Verdict.Refuse refuse -> Optional.empty();
+                    case Verdict.Repair repair -> Optional.empty();
+                };
+        // A leader that throttles this follower sends responses without records in between.
+        boolean staysOpen = next.isEmpty()
+                && claim.orElse(null) instanceof Claim.NextBatch
+                && verdict instanceof Verdict.Append append
+                && append.intactBytes() == 0;
+        claim = staysOpen ? claim : next;
+        repeatsPosition |= next.isPresent();
+    }
+
+    /** Notes a response whose intact batches will now be staged. {@link #settle} follows after their write. */
+    void accepted(Verdict.Append verdict) {
+        copiedBytes = verdict.records().remaining();
+        leaderHighWatermark = verdict.offsets().leaderHighWatermark();
+        commitOffset = verdict.offsets().commitOffset();
+        leaderLogStart = verdict.offsets().logStartOffset();
+        // A log that starts inside the first batch gets the whole batch, and must not show its deleted records.
+        confirmLogStart(Math.min(leaderLogStart, partition.log().logStartOffset()));
+    }
+
+    void staged(LogCopier.Staged batches) {
         expectedEnd = batches.endOffset();
         fault = batches.fault();
-        leaderHighWatermark = highWatermark;
-        leaderLogStart = logStartOffset;
+    }
+
+    long leaderLogStart() {
+        return leaderLogStart;
+    }
+
+    boolean hasUnconfirmedStart() {
+        return leaderLogStart > confirmedLogStart && !(state instanceof FollowState.Stopped);
+    }
+
+    void confirmLogStart(long offset) {
+        confirmedLogStart = Math.max(confirmedLogStart, offset);
+    }
+
+    /** Drops a log start that a second response has contradicted, unless the leader has told another one since. */
+    void forgetLogStart(long offset) {
+        if (leaderLogStart == offset) {
+            leaderLogStart = confirmedLogStart;
+        }
+    }
+
+    /** Moves the log's start to the leader's confirmed start. A follower that is behind gets there as it commits. */
+    void followLogStart() {
+        long start = Math.min(Math.min(leaderLogStart, confirmedLogStart), partition.highWatermark());
+        if (start > partition.log().logStartOffset()) {
+            partition.log().advanceLogStartOffset(start);
+        }
     }
 
     /**
-     * Takes over the leader's high watermark and log start, after the batches of its answer were written.
+     * Commits, after the batches of a response were written.
      *
      * @return the reason why some batches are not in the log; empty if all are in it
      */
@@ -157,19 +231,13 @@ final class CopiedPartition {
             bytesPerOffset = (float) copiedBytes / (expectedEnd - asked.offset());
         }
         long before = partition.highWatermark();
-        partition.followedTo(leaderHighWatermark);
+        partition.followedTo(commitOffset);
         if (before < leaderHighWatermark && partition.highWatermark() == leaderHighWatermark) {
             checkpoints.noteCommitted(partition, before);
         }
-        if (leaderLogStart > partition.log().logStartOffset()) {
-            partition.log().advanceLogStartOffset(Math.min(leaderLogStart, partition.highWatermark()));
-        }
+        followLogStart();
         boolean written = partition.log().logEndOffset() >= expectedEnd;
         return written ? fault : Optional.of(Fault.Plain.NOT_WRITTEN);
-    }
-
-    void copied(int bytes) {
-        copiedBytes = bytes;
     }
 
     /** The size of the records in the last answer that was staged. */

@@ -15,6 +15,9 @@ sealed interface Fault {
         }
     }
 
+    /** No leader can have sent the response, so it was corrupted on its way. */
+    record Impossible(String why) implements Fault {}
+
     /** A batch of the leader is damaged, or does not fit this log. */
     record BadBatch(String why) implements Fault {}
 

@@ -13,8 +13,10 @@ package io.ottla.broker.data.follow;
  *   Starting      ──it has copied past a gap under an earlier leader─────► CheckingGaps
  *
  *   Fetching      ──records, a new high watermark or a new log start─────► Appending
- *   Fetching      ──the logs diverge, or the offset is out of range──────► Repairing
- *   Fetching      ──the leader sends another error───────────────────────► BackingOff
+ *   Fetching      ──the logs diverge, says a first response──────────────► Fetching
+ *   Fetching      ──the logs diverge, says a second response too─────────► Repairing
+ *   Fetching      ──the offset is out of range───────────────────────────► Repairing
+ *   Fetching      ──another error, or values that no leader can send─────► BackingOff
  *
  *   Appending     ──the records are written, and flushed if required─────► (next fetch)
  *   Appending     ──it is still behind, and over a rate limit────────────► Throttled
@@ -40,6 +42,9 @@ package io.ottla.broker.data.follow;
  * <p>A new leader epoch stops the partition in whatever state. It then begins again in {@code Starting}, without the
  * pauses that it had. A response to a request of the old epoch is ignored. A lost connection changes no partition's
  * state: the request is sent again after 50 ms.
+ *
+ * <p>The network may flip a bit in any response. So the follower refuses impossible values, and never clamps them. It
+ * deletes, truncates or skips records only when a second response confirms the first.
  *
  * <p>The transcripts in {@code src/test/resources/transcripts/follower} show each case with its requests and responses.
  */
@@ -67,8 +72,9 @@ sealed interface FollowState {
     record Fetching() implements FollowState {}
 
     /**
-     * The intact batches of a response are written. Then the follower raises its high watermark to the leader's, as far
-     * as its log reaches, and deletes the records below the leader's log start. Neither offset is lowered here.
+     * The intact batches of a response are written, up to the first that needs a second response. Then the follower
+     * raises its high watermark to the leader's, as far as its log reaches. If the leader's log start has risen, the
+     * follower asks the leader to confirm it, and goes on fetching. Neither offset is lowered here.
      */
     record Appending() implements FollowState {}
 

@@ -1,5 +1,8 @@
 package io.ottla.broker.data.follow;
 
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import io.ottla.broker.data.follow.lane.Lanes;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerCall;
@@ -67,22 +70,64 @@ final class LeaderConnections implements Leaders {
     }
 
     @Override
+    public void refused(int leader, String why) {
+        seatAt(leader).calls().refusals().add(leader, why);
+    }
+
+    @Override
     public void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then) {
-        ListOffsetsRequest request = new ListOffsetsRequest()
-                .replicaId(settings.nodeId())
-                .topics(List.of(new ListOffsetsTopic()
-                        .name(partition.topic())
-                        .partitions(List.of(new ListOffsetsPartition()
-                                .partitionIndex(partition.partition())
-                                .currentLeaderEpoch(leaderEpoch)
-                                .timestamp(end.timestamp)))));
-        PeerCall<ListOffsetsResponse> call = new PeerCall<>(
+        call(
+                leader,
+                listOffsets(Map.of(partition, leaderEpoch), end),
+                outcome -> answers.tell(turn -> then.accept(offsetIn(outcome), turn)));
+    }
+
+    @Override
+    public void logStarts(
+            int leader, Map<TopicPartition, Integer> leaderEpochs, Receiver<Map<TopicPartition, Long>> then) {
+        call(
+                leader,
+                listOffsets(leaderEpochs, End.EARLIEST),
+                outcome -> answers.tell(turn -> then.accept(startsIn(outcome, leaderEpochs.keySet()), turn)));
+    }
+
+    private PeerCall<ListOffsetsResponse> listOffsets(Map<TopicPartition, Integer> leaderEpochs, End end) {
+        Map<String, ListOffsetsTopic> topics = new LinkedHashMap<>();
+        leaderEpochs.forEach((partition, leaderEpoch) -> topics.computeIfAbsent(
+                        partition.topic(), name -> new ListOffsetsTopic().name(name))
+                .partitions()
+                .add(new ListOffsetsPartition()
+                        .partitionIndex(partition.partition())
+                        .currentLeaderEpoch(leaderEpoch)
+                        .timestamp(end.timestamp)));
+        ListOffsetsRequest request =
+                new ListOffsetsRequest().replicaId(settings.nodeId()).topics(new ArrayList<>(topics.values()));
+        return new PeerCall<>(
                 ApiKey.LIST_OFFSETS,
                 ApiKey.LIST_OFFSETS.versions().intersect(new VersionRange(4, ListOffsetsRequest.HIGHEST_VERSION)),
                 version -> request,
                 ListOffsetsResponse::read,
                 settings.timeoutMs());
-        call(leader, call, outcome -> answers.tell(turn -> then.accept(offsetIn(outcome), turn)));
+    }
+
+    private static Outcome<Map<TopicPartition, Long>> startsIn(
+            Outcome<ListOffsetsResponse> outcome, Set<TopicPartition> asked) {
+        if (!(outcome instanceof Outcome.Answered<ListOffsetsResponse> answer)) {
+            return new Outcome.TimedOut<>();
+        }
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        for (var topic : answer.response().topics()) {
+            for (ListOffsetsPartitionResponse found : topic.partitions()) {
+                TopicPartition name = new TopicPartition(topic.name(), found.partitionIndex());
+                if (found.errorCode() == ErrorCode.NONE.code()) {
+                    starts.put(name, found.offset());
+                } else if (found.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+                    starts.put(name, Long.MAX_VALUE);
+                }
+            }
+        }
+        starts.keySet().retainAll(asked);
+        return new Outcome.Answered<>(starts, answer.version());
     }
 
     private static Outcome<Long> offsetIn(Outcome<ListOffsetsResponse> outcome) {

@@ -23,6 +23,7 @@ final class LeaderCopy {
     private final LeaderFetcher fresh;
     private final LeaderFetcher catchUp;
     private final Backlogs backlogs;
+    private final LogStartChecks logStarts;
 
     LeaderCopy(
             int leader,
@@ -37,6 +38,10 @@ final class LeaderCopy {
         this.fresh = new LeaderFetcher(leader, table, leaders, settings, owner.newRepair(leader, leaders), this);
         this.catchUp = new LeaderFetcher(leader, table, apart, settings, owner.newRepair(leader, apart), this);
         this.backlogs = new Backlogs(table.shard(), catchUp, throttle, settings);
+        this.logStarts = new LogStartChecks(leader, leaders, (replica, turn) -> {
+            fresh.followLogStart(replica, turn);
+            catchUp.followLogStart(replica, turn);
+        });
     }
 
     /** Begins to copy a partition, or to copy it in a new leader epoch. */
@@ -77,6 +82,10 @@ final class LeaderCopy {
             return false;
         }
         return asker == fresh || backlogs.admits(one, turn);
+    }
+
+    void confirmLogStart(CopiedPartition replica, ShardTurn turn) {
+        logStarts.add(replica, turn);
     }
 
     void failed(CopiedPartition one) {

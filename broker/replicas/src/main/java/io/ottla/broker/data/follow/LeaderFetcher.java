@@ -315,6 +315,9 @@ final class LeaderFetcher {
         if (!isCurrent(replica)) {
             return;
         }
+        if (replica.hasUnconfirmedStart()) {
+            owner.confirmLogStart(replica, turn);
+        }
         if (fault.isPresent()) {
             backOff(replica, fault.get(), turn);
         } else if (replica.partition().awaitsFlush()) {
@@ -322,6 +325,22 @@ final class LeaderFetcher {
         } else {
             replica.succeeded();
             askAgain(replica, replica.copiedBytes(), turn);
+        }
+    }
+
+    /** Deletes the records below a confirmed log start, and tells the leader, whose DeleteRecords may wait for that. */
+    void followLogStart(CopiedPartition replica, ShardTurn turn) {
+        Partition partition = replica.partition();
+        // A log that is being changed follows when its next response is settled.
+        if (!isCurrent(replica) || partition.log().hasStaged() || replica.state() instanceof FollowState.Repairing) {
+            return;
+        }
+        table.failures().guarded(partition, turn, replica::followLogStart);
+        deleteBeforeStart(replica, turn);
+        table.waits().changed(partition.name(), turn);
+        if (replica.state() instanceof FollowState.Fetching) {
+            session.include(replica);
+            turn.atEndOfBurst(this::goOn);
         }
     }
 
@@ -410,8 +429,14 @@ final class LeaderFetcher {
             session.include(replica);
             return;
         }
-        var follower = new ResponseCheck.Follower(replica.asked(), replica.partition().highWatermark(), repair.maySkip(replica));
-        switch (ResponseCheck.verdictFor(data, follower)) {
+        Verdict verdict = ResponseCheck.verdictFor(data, replica.facts(repair.maySkip(replica)));
+        Optional<Claim> earlier = replica.claim();
+        if (earlier.isPresent() && ResponseCheck.disproves(verdict, earlier.get(), replica.asked())) {
+            leaders.refused(leader, "a second response for " + replica.partition() + " has contradicted it");
+        }
+        replica.noteClaimOf(verdict);
+        switch (verdict) {
+            case Verdict.Confirm confirm -> session.include(replica);
             case Verdict.Append append -> {
                 replica.enter(FollowState.APPENDING);
                 appending.add(replica);
@@ -444,6 +469,9 @@ final class LeaderFetcher {
         if (fault.equals(new Fault.Refused(ErrorCode.KAFKA_STORAGE_ERROR))
                 && !replica.partition().leadership().inSync()) {
             table.failures().copyStalled(replica.partition());
+        }
+        if (fault instanceof Fault.Impossible) {
+            leaders.refused(leader, "for " + replica.partition() + ", " + fault.why());
         }
         owner.failed(replica);
         leaders.lookAgain(leader);

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import java.util.Map;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -48,8 +49,19 @@ interface Leaders {
      */
     void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then);
 
+    /**
+     * Asks a leader where several logs start.
+     *
+     * @param then gets no offset for a partition with an error. If this broker may not describe the topic, the offset is
+     *     {@link Long#MAX_VALUE}, which contradicts no fetch response: Kafka's replication works without that right
+     */
+    void logStarts(int leader, Map<TopicPartition, Integer> leaderEpochs, Receiver<Map<TopicPartition, Long>> then);
+
     /** Like {@link #offset}, but asks where the records of {@code epoch} and of all earlier epochs end. */
     void endOfEpoch(int leader, TopicPartition partition, int leaderEpoch, int epoch, Receiver<Long> then);
+
+    /** Reports a response that the network has probably corrupted. */
+    void refused(int leader, String why);
 
     /** Reports a refusal by the leader. Another broker may have taken over its address. */
     void lookAgain(int leader);

@@ -1,5 +1,7 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.storage.TopicPartition;
+import java.util.Map;
 import io.ottla.broker.data.follow.FollowerCuts.Ended;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionFailures;
@@ -123,10 +125,27 @@ final class LogRepair {
         });
     }
 
-    /** Drops the log's records, and continues at its end. */
+    /** Drops the log's records and continues at its end, if the leader confirms that its own log starts there. */
     private void dropAll(CopiedPartition one, ShardTurn turn, Ended then) {
-        PartitionLog log = one.partition().log();
-        cuts.restart(one.partition(), turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
+        Partition partition = one.partition();
+        PartitionLog log = partition.log();
+        leaders.logStarts(leader, Map.of(partition.name(), one.askedEpoch()), (outcome, later) -> {
+            Long start = outcome instanceof Outcome.Answered<Map<TopicPartition, Long>> answer
+                    ? answer.response().get(partition.name())
+                    : null;
+            if (start == null || !one.endsWhereItAsked()) {
+                then.ended(Optional.of(Fault.Plain.NO_OFFSET));
+            } else if (start < log.logEndOffset()) {
+                then.ended(contradiction(log.logEndOffset(), start));
+            } else {
+                cuts.restart(
+                        partition, turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
+            }
+        });
+    }
+
+    private static Optional<Fault> contradiction(long first, long second) {
+        return Optional.of(new Fault.Impossible("the leader tells the offset " + first + ", and then " + second));
     }
 
     /** Drops the log's records, and continues after a segment in tiered storage. */
@@ -169,10 +188,28 @@ final class LogRepair {
         }
     }
 
+    /**
+     * Asks twice where the leader's log starts or ends. Neither offset falls within a leader epoch. Of two offsets that
+     * rise, the lower start and the higher end are passed on, since they remove fewer records.
+     */
     private void ask(CopiedPartition one, Leaders.End end, Ended then, LongConsumer withOffset) {
+        askOnce(
+                one,
+                end,
+                then,
+                first -> askOnce(one, end, then, second -> {
+                    if (first < 0 || second < first) {
+                        then.ended(contradiction(first, second));
+                    } else {
+                        withOffset.accept(end == Leaders.End.EARLIEST ? first : second);
+                    }
+                }));
+    }
+
+    private void askOnce(CopiedPartition one, Leaders.End end, Ended then, LongConsumer withOffset) {
         Partition partition = one.partition();
         leaders.offset(leader, partition.name(), one.askedEpoch(), end, (outcome, later) -> {
-            if (outcome instanceof Outcome.Answered<Long> answer && one.isWhereItAsked()) {
+            if (outcome instanceof Outcome.Answered<Long> answer && one.endsWhereItAsked()) {
                 withOffset.accept(answer.response());
             } else {
                 then.ended(Optional.of(Fault.Plain.NO_OFFSET));

@@ -11,11 +11,23 @@ sealed interface Verdict {
      * @param records all records of the response, not copied
      * @param intactBytes the size of the first batches, which may be appended
      * @param flaw why the batch after them is refused; empty if no batch is refused
-     * @param highWatermark the leader's. The follower commits up to it, as far as its own log reaches
-     * @param logStartOffset the leader's. The follower deletes the records below it
+     * @param claim what the response says about the batch after them, which the next response must repeat
+     * @param offsets the leader's, and how far the follower commits
      */
-    record Append(ByteBuffer records, int intactBytes, Optional<Fault> flaw, long highWatermark, long logStartOffset)
+    record Append(ByteBuffer records, int intactBytes, Optional<Fault> flaw, Optional<Claim> claim, Offsets offsets)
             implements Verdict {}
+
+    /**
+     * The offsets that come with records.
+     *
+     * @param commitOffset the follower raises its high watermark to this offset
+     * @param logStartOffset the leader's. The follower deletes the records below it when {@link LogStartChecks} has
+     *     confirmed it
+     */
+    record Offsets(long commitOffset, long leaderHighWatermark, long logStartOffset) {}
+
+    /** Takes nothing from the response, and asks again at once. */
+    record Confirm(Claim claim) implements Verdict {}
 
     /** Takes nothing from the response, and asks again after a pause. */
     record Refuse(Fault fault) implements Verdict {}
@@ -26,7 +38,7 @@ sealed interface Verdict {
     /** Truncates the records that the leader lacks. In the leader's log, {@code epoch} ends at {@code endOffset}. */
     record Truncate(int epoch, long endOffset) implements Repair {}
 
-    /** Drops the log's records, and continues at the log's end. */
+    /** Drops the log's records and continues at its end, if the leader confirms that its own log starts there. */
     record Restart() implements Repair {}
 
     /** Asks where the leader's log begins and ends, and then restarts or truncates this log. */

@@ -84,6 +84,12 @@ class CopyFromLeaderTest {
         broker.settle();
     }
 
+    /** The follower truncates, or takes an unexpected batch, only after a second response. */
+    private void answerTwice(PartitionData data) {
+        answer(data);
+        answer(data);
+    }
+
     @Test
     void theFollowerAsksFromTheEndOfItsLog() {
         assertThat(leader.asked().fetchOffset()).isZero();
@@ -180,7 +186,7 @@ class CopyFromLeaderTest {
         broker.elect(topic, 0, LEADER);
         leader.disconnect();
         broker.advance(RETRY_MS);
-        answer(ScriptedLeader.records(1, 2, "b"));
+        answerTwice(ScriptedLeader.records(1, 2, "b"));
         assertThat(leader.asked().fetchOffset()).isEqualTo(2);
     }
 
@@ -206,7 +212,7 @@ class CopyFromLeaderTest {
         answer(ScriptedLeader.batch(1, 1, "b", "c"));
         followInALaterEpoch();
 
-        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(2).endOffset(2)));
+        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(2)));
 
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
     }
@@ -227,7 +233,7 @@ class CopyFromLeaderTest {
         partition.log().flushes().flushAll();
         List<Runnable> held = new ArrayList<>();
         store = held::add;
-        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
 
         broker.elect(topic, 0, 3);
         broker.elect(topic, 0, LEADER);
@@ -249,7 +255,7 @@ class CopyFromLeaderTest {
     private void divergeAtOffsetOne() {
         followInALaterEpoch();
 
-        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
 
         assertThat(partition.log().logEndOffset()).isEqualTo(1);
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
@@ -346,6 +352,7 @@ class CopyFromLeaderTest {
 
     @Test
     void aFollowerThatBeginsAfterTheLeadersEndCopiesAllAndStoresItsStart() {
+        leader.earliest = 3;
         answer(ScriptedLeader.records(0, 1, "a", "b", "c", "d").highWatermark(4).logStartOffset(3));
         broker.advance(61_000);
         leader.earliest = 1;
@@ -372,7 +379,7 @@ class CopyFromLeaderTest {
         leader.latest = 43;
         answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
 
-        answer(ScriptedLeader.batch(40, 1, "deleted", "b", "c")
+        answerTwice(ScriptedLeader.batch(40, 1, "deleted", "b", "c")
                 .highWatermark(43)
                 .logStartOffset(41));
 
@@ -382,6 +389,7 @@ class CopyFromLeaderTest {
 
     @Test
     void theFollowersLogStartsWhereTheLeadersDoes() {
+        leader.earliest = 2;
         answer(ScriptedLeader.records(0, 1, "a", "b", "c").highWatermark(3).logStartOffset(2));
 
         assertThat(partition.log().logStartOffset()).isEqualTo(2);
@@ -403,6 +411,7 @@ class CopyFromLeaderTest {
         answer(ScriptedLeader.marker(0, 1).highWatermark(highWatermark));
         followInALaterEpoch();
 
+        leader.earliest = 1;
         answer(new PartitionData().highWatermark(1).logStartOffset(1));
 
         assertThat(partition.log().producers().snapshot().entries()).hasSize(producers);

@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.net.LogLines;
@@ -52,6 +53,13 @@ class CopyWarningsTest {
 
     /** Leaders that have not opened their logs yet. */
     private final class Refusing implements Leaders {
+        @Override
+        public void logStarts(
+                int leader, Map<TopicPartition, Integer> leaderEpochs, Receiver<Map<TopicPartition, Long>> then) {}
+
+        @Override
+        public void refused(int leader, String why) {}
+
         @Override
         public Leaders forCatchUp() {
             return this;

@@ -67,6 +67,7 @@ final class FollowerScript implements StuckFollowers {
             case "respond" -> leader.answer(topicId, responseOf(arguments));
             case "disconnect" -> leader.disconnect();
             case "leader-log" -> setLeaderLog(arguments);
+            case "next-list-offsets" -> arguments.forEach(offset -> leader.nextOffsets.add(Long.parseLong(offset)));
             case "topic-config" -> broker.setConfig(TOPIC, keyOf(words.get(1)), valueOf(words.get(1)));
             case "broker-config" -> setBrokerConfig(words.get(1));
             case "disk" -> setDisk(words.get(1));

@@ -65,6 +65,7 @@ class LongWorkInStepsTest {
     @Test
     void aFollowerTakesANewStart() {
         follow(1_000);
+        leader.earliest = 999;
         leader.answer(ScriptedLeader.records(1_000, 1, "a").highWatermark(1_000).logStartOffset(999));
 
         runRounds(100);
@@ -92,8 +93,11 @@ class LongWorkInStepsTest {
         }
         // As after a start, no append can be undone.
         log().producers().restore(log().producers().snapshot(), 700);
-        leader.answer(new PartitionData()
-                .divergingEpoch(new FetchResponse.EpochEndOffset().epoch(1).endOffset(699)));
+        PartitionData diverging = new PartitionData()
+                .divergingEpoch(new FetchResponse.EpochEndOffset().epoch(1).endOffset(699));
+        leader.answer(diverging);
+        broker.settle();
+        leader.answer(diverging);
 
         broker.turnShards();
         assertThat(log().logEndOffset()).isEqualTo(700);

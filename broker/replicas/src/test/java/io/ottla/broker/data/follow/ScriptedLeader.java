@@ -1,5 +1,7 @@
 package io.ottla.broker.data.follow;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.peer.Outcome;
@@ -48,6 +50,9 @@ final class ScriptedLeader implements Leaders {
     long earliest;
     long latest;
 
+    /** Offsets that replace the true ones in the next responses to ListOffsets. */
+    final Deque<Long> nextOffsets = new ArrayDeque<>();
+
     private final int id;
     private final Shard shard;
     private final Deque<Receiver<FetchResponse>> waiting = new ArrayDeque<>();
@@ -83,9 +88,28 @@ final class ScriptedLeader implements Leaders {
 
     @Override
     public void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then) {
-        long offset = end == End.EARLIEST ? earliest : latest;
-        requests.add("ListOffsets " + end + " -> " + offset);
+        long offset = listOffset(end);
         shard.send(turn -> then.accept(new Outcome.Answered<>(offset, 0), turn));
+    }
+
+    @Override
+    public void logStarts(
+            int leader, Map<TopicPartition, Integer> leaderEpochs, Receiver<Map<TopicPartition, Long>> then) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        leaderEpochs.keySet().forEach(partition -> starts.put(partition, listOffset(End.EARLIEST)));
+        shard.send(turn -> then.accept(new Outcome.Answered<>(starts, 0), turn));
+    }
+
+    private long listOffset(End end) {
+        long trueOffset = end == End.EARLIEST ? earliest : latest;
+        long offset = nextOffsets.isEmpty() ? trueOffset : nextOffsets.remove();
+        requests.add("ListOffsets " + end + " -> " + offset);
+        return offset;
+    }
+
+    @Override
+    public void refused(int leader, String why) {
+        requests.add("counts a refused response for `ottla status`");
     }
 
     @Override

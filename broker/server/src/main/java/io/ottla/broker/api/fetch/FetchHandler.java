@@ -1,5 +1,6 @@
 package io.ottla.broker.api.fetch;
 
+import io.ottla.broker.data.follow.lane.FetchChecksum;
 import io.ottla.broker.data.fetchsession.FetchAnswer;
 import io.ottla.broker.data.fetchsession.FetchContext;
 import io.ottla.broker.data.fetchsession.FetchPartition;
@@ -104,6 +105,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
 
     @Override
     public ErrorCode refusal(FetchRequest request) {
+        if (FetchChecksum.isWrong(request)) {
+            return ErrorCode.CORRUPT_MESSAGE;
+        }
         return Isolation.isLevel(request.isolationLevel()) ? ErrorCode.NONE : ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 
@@ -133,7 +137,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
         }
-        Opening opening = new Opening(context, session, terms, responder);
+        Opening opening = new Opening(context, session, terms, responder, FetchChecksum.isIn(request));
         Shard home = homeOf(session);
         home.send(opening);
         Runnable endWait = () -> home.sendEvenIfFull(turn -> opening.endWait());
@@ -264,6 +268,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         private final FetchSessionRequest session;
         private final FetchTerms terms;
         private final Responder<FetchResponse> responder;
+        private final boolean wantsChecksum;
         /** Null until the fetch has begun; stays null if the request fails before that. */
         private Fetch fetch;
 
@@ -271,7 +276,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 RequestContext context,
                 FetchSessionRequest session,
                 FetchTerms terms,
-                Responder<FetchResponse> responder) {
+                Responder<FetchResponse> responder,
+                boolean wantsChecksum) {
+            this.wantsChecksum = wantsChecksum;
             this.context = context;
             this.session = session;
             this.terms = terms;
@@ -315,7 +322,11 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             Fetch.Reply reply = new Fetch.Reply() {
                 @Override
                 public void fetched(FetchAnswer<FetchedRecords> answer, int throttleTimeMs) {
-                    responder.sendThrottled(answers.response(answer).throttleTimeMs(throttleTimeMs), throttleTimeMs);
+                    FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
+                    if (wantsChecksum) {
+                        FetchChecksum.addTo(response);
+                    }
+                    responder.sendThrottled(response, throttleTimeMs);
                 }
 
                 @Override

@@ -131,6 +131,9 @@ final class HelpTexts {
             entry("logs_short", "Logs that are new or known to lack records, and are not in sync yet"),
             entry("logs_shortened_total", "Logs that a start has found missing, or without their end"),
             entry(
+                    "replica_responses_refused_total",
+                    "Responses of other brokers that this broker has refused, because the network has corrupted them"),
+            entry(
                     "cut_records",
                     "Offsets that this broker has truncated because their leaders lack them, and keeps in files"),
             entry(

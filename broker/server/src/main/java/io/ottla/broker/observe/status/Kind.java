@@ -26,6 +26,7 @@ public enum Kind {
 
     CONTROLLER_AWAY(Level.WARNING, "docs/recovery.md#no-controller-is-active"),
     BROKER_UNREACHED(Level.WARNING, "docs/recovery.md#a-broker-is-out-of-reach"),
+    RESPONSES_REFUSED(Level.WARNING, "docs/recovery.md#the-network-corrupts-replication"),
     CLOCK_WRONG(Level.WARNING, "docs/recovery.md#a-wrong-clock"),
     DEFAULT_DIFFERS(Level.WARNING, "docs/recovery.md#a-broker-has-other-defaults"),
     DISK_SLOW(Level.WARNING, "docs/recovery.md#a-slow-disk"),

@@ -120,6 +120,7 @@ class ConsumersOfFollowersTest {
         request.sessionId(session).topics(List.of());
         broker.call(requests.fetch, Requests.FETCH, request.sessionEpoch(1));
 
+        leader.earliest = 1;
         answer(new PartitionData().highWatermark(1).logStartOffset(1));
 
         FetchResponse response = broker.call(requests.fetch, Requests.FETCH, request.sessionEpoch(2));

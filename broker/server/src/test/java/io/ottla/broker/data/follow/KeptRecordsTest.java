@@ -47,9 +47,13 @@ class KeptRecordsTest {
         }
     }
 
+    /** The follower has yet to handle the second response, which makes it truncate. */
     private void divergeAt(long offset) {
-        leader.answer(
-                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(offset)));
+        PartitionData diverging =
+                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(offset));
+        leader.answer(diverging);
+        broker.settle();
+        leader.answer(diverging);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow.lane;
 
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -29,7 +30,8 @@ public record LeaderCalls(
         IntFunction<Optional<PeerAddress>> addresses,
         int nodeId,
         LongSupplier brokerEpoch,
-        int timeoutMs) {
+        int timeoutMs,
+        RefusedResponses refusals) {
     /** From version 15 on, fetches contain the broker's epoch. All brokers of Kafka 4 support this version. */
     private static final VersionRange FETCH_VERSIONS =
             ApiKey.FETCH.versions().intersect(new VersionRange(15, FetchRequest.HIGHEST_VERSION));
@@ -52,12 +54,27 @@ public record LeaderCalls(
         send(leader, request, then);
     }
 
-    /** Sends a fetch as it is. */
+    /** Sends a fetch with a {@link FetchChecksum}. A corrupted request or response ends like a lost connection. */
     public void send(int leader, FetchRequest request, Consumer<Outcome<FetchResponse>> then) {
+        FetchChecksum.addTo(request);
         call(
                 leader,
                 new PeerCall<>(ApiKey.FETCH, FETCH_VERSIONS, version -> request, FetchResponse::read, timeoutMs),
-                then);
+                outcome -> then.accept(unlessCorrupted(leader, outcome)));
+    }
+
+    private Outcome<FetchResponse> unlessCorrupted(int leader, Outcome<FetchResponse> outcome) {
+        if (!(outcome instanceof Outcome.Answered<FetchResponse> answer)) {
+            return outcome;
+        }
+        boolean isRequestCorrupt = answer.response().errorCode() == ErrorCode.CORRUPT_MESSAGE.code();
+        if (!isRequestCorrupt && !FetchChecksum.isWrong(answer.response())) {
+            return outcome;
+        }
+        String why = "the checksum of the " + (isRequestCorrupt ? "request" : "response") + " is wrong";
+        answer.free();
+        refusals.add(leader, why);
+        return new Outcome.Disconnected<>(why);
     }
 
     /**

@@ -65,6 +65,7 @@ record SignRules(int brokerId, Sign sign) {
             case SLOW_READERS -> slowReaders();
             case REQUESTS_WAIT -> requestsWait();
             case CONNECTIONS_FULL -> connectionsFull();
+            case RESPONSES_REFUSED -> refusedResponses();
             case CLOCK -> clock();
             case DEFAULT_DIFFERS -> otherDefault();
             case SETTINGS_IGNORED -> ignoredSettings();
@@ -230,6 +231,13 @@ record SignRules(int brokerId, Sign sign) {
 
     private String crowd() {
         return some(sign.amount(), "connection") + ", " + sign.detail().replaceFirst(" ", " of them from ");
+    }
+
+    private Finding refusedResponses() {
+        String responses = some(sign.amount(), "corrupt response");
+        return of(Kind.RESPONSES_REFUSED, "Broker " + brokerId + " has refused " + responses + " of broker " + sign.detail())
+                .because("Bytes change on the way between the two brokers. The records are fetched again.")
+                .remedy("Check the network cards, cables and switches between the two brokers, or use TLS between them.");
     }
 
     private Finding clock() {

@@ -68,6 +68,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         LARGE_PACKETS_LOST,
         /** Explains an {@link #UNREACHED}: one of the two brokers is overloaded. The amount is the id of the other. */
         ANSWERS_LATE,
+        /** Counts the responses that the network has lately corrupted. The detail is the id of the other broker. */
+        RESPONSES_REFUSED,
         /** The detail is its first offset. */
         TRANSACTION_HANGS,
         TRANSACTION_ABORTED,
