@@ -297,6 +297,11 @@ public final class ReplicatedPartitions {
                 : 0;
     }
 
+    /** See {@link Replication#admitsFetch}. */
+    public static boolean admitsFetch(Partition partition, FollowerId follower, long offset) {
+        return partition.replication().admitsFetch(follower, offset, partition.highWatermark(), partition.log().logEndOffset());
+    }
+
     /** See {@link Replication#holdBack}. */
     public static void holdBack(Partition partition, FollowerId follower) {
         partition.replication().holdBack(follower.brokerId());

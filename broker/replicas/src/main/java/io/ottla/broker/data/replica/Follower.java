@@ -11,6 +11,12 @@ final class Follower {
     /** The offset of the follower's last fetch. The follower has all records below this offset. */
     private long logEndOffset = UNKNOWN_OFFSET;
 
+    /** The leader's end when it last read for the follower, which cannot have got any later record. */
+    private long offeredOffset = Long.MAX_VALUE;
+
+    /** The offset of the last fetch, if that fetch was refused as beyond {@link #offeredOffset}. */
+    private long doubtedOffset = UNKNOWN_OFFSET;
+
     private long logStartOffset = UNKNOWN_OFFSET;
     private long brokerEpoch = ReplicaBrokers.NO_EPOCH;
     /** The time at which the follower last had all records of the leader. */
@@ -72,6 +78,14 @@ final class Follower {
     /** The broker epoch in the follower's last fetch, or {@link ReplicaBrokers#NO_EPOCH}. */
     long brokerEpoch() {
         return brokerEpoch;
+    }
+
+    /** See {@link Replication#admitsFetch}. */
+    boolean admitsFetch(long offset, long highWatermark, long leaderLogEndOffset) {
+        boolean isPossible = offset <= Math.max(offeredOffset, highWatermark) || offset == doubtedOffset;
+        doubtedOffset = isPossible ? UNKNOWN_OFFSET : offset;
+        offeredOffset = isPossible ? leaderLogEndOffset : offeredOffset;
+        return isPossible;
     }
 
     /**

@@ -139,6 +139,15 @@ public final class Replication {
     }
 
     /**
+     * Tells if the leader believes a fetch offset. Call it before each read for the follower. An offset that would commit
+     * records which the leader has never offered to this follower is probably corrupted. It counts only if the next
+     * fetch repeats it. The first fetch of a leader epoch may have any offset.
+     */
+    public boolean admitsFetch(FollowerId id, long offset, long highWatermark, long logEndOffset) {
+        return find(id.brokerId()).admitsFetch(offset, highWatermark, logEndOffset);
+    }
+
+    /**
      * Notes a fetch that was not refused: the follower has all records below {@code offset}.
      *
      * @param logEndOffset the end of the leader's log

@@ -164,6 +164,9 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                     FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE, offsets(), true));
         }
         if (terms.fromFollower() && !isFromLeader() && isInLog(asked.fetchOffset())) {
+            if (!ReplicatedPartitions.admitsFetch(partition, terms.follower(), asked.fetchOffset())) {
+                return Optional.of(FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_NOT_AVAILABLE));
+            }
             news.learn(partition, asked);
         }
         return Optional.empty();

@@ -47,6 +47,21 @@ class ReplicatedPartitionTest {
         assertThat(errorOf(written)).isEqualTo(ErrorCode.NONE);
     }
 
+    /** The follower asks for offset 0, and the network flips the lowest bit. */
+    @Test
+    void anOffsetBeyondTheRecordsThatAFollowerWasOfferedCommitsOnlyWhenItIsRepeated() {
+        ReplicatedTopic topic = new ReplicatedTopic(broker, 2, 1, 2);
+        topic.fetch(TWO, 0);
+        Answered<ProduceResponse> written = topic.produce("a");
+        broker.settle();
+
+        topic.fetch(TWO, 1);
+        assertThat(written.isAnswered()).isFalse();
+
+        topic.fetch(TWO, 1);
+        assertThat(errorOf(written)).isEqualTo(ErrorCode.NONE);
+    }
+
     @Test
     @Guarantee("acks-all")
     void nothingIsWrittenWhileTooFewReplicasAreInSync() {
