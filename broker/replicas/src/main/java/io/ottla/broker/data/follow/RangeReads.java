@@ -70,7 +70,10 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
     public void read(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Answer> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes)
                 .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
-        calls.send(replicaId, request, onShard(partition, data -> then.accept(answerIn(data, offset))));
+        fetchConfirmed(
+                offset,
+                receiver -> calls.send(replicaId, request, onShard(partition, receiver)),
+                data -> then.accept(answerIn(data, offset)));
     }
 
     /** Fetches once from the leader, which takes the offset for this follower's end, and keeps the tombstones after it. */
@@ -102,7 +105,37 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
                 .partitions()
                 .getFirst()
                 .logStartOffset(partition.log().firstStoredOffset());
-        calls.fetch(replicaId, request, onShard(partition, then));
+        fetchConfirmed(offset, receiver -> calls.fetch(replicaId, request, onShard(partition, receiver)), then);
+    }
+
+    /** Sends a fetch, and passes on the response for its one partition. */
+    private interface Fetch {
+        void send(Consumer<PartitionData> receiver);
+    }
+
+    /**
+     * Fetches a second time if the response has only one batch, and that does not begin at {@code offset}. The CRC does
+     * not cover a batch's offset, and no neighbour shows whether it is right. A leader that throttles this replica may
+     * withhold the second response's records, which contradicts nothing.
+     */
+    private static void fetchConfirmed(long offset, Fetch fetch, Consumer<PartitionData> then) {
+        fetch.send(first -> {
+            List<RecordBatch> batches = soundIn(recordsIn(first), offset, Long.MAX_VALUE);
+            if (batches.size() != 1 || batches.getFirst().baseOffset() == offset) {
+                then.accept(first);
+                return;
+            }
+            fetch.send(second -> {
+                List<RecordBatch> again = soundIn(recordsIn(second), offset, Long.MAX_VALUE);
+                boolean isRepeated = !again.isEmpty()
+                        && again.getFirst().baseOffset() == batches.getFirst().baseOffset();
+                then.accept(isRepeated || isEmpty(second) ? first : noResponse());
+            });
+        });
+    }
+
+    private static PartitionData noResponse() {
+        return new PartitionData().errorCode(ErrorCode.NETWORK_EXCEPTION.code());
     }
 
     private static FetchRequest requestFor(Partition partition, long offset, int maxBytes) {
@@ -129,7 +162,7 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         return topics.stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .findFirst()
-                .orElse(new PartitionData().errorCode(ErrorCode.NETWORK_EXCEPTION.code()));
+                .orElseGet(RangeReads::noResponse);
     }
 
     private static ByteBuffer recordsIn(PartitionData data) {
@@ -171,6 +204,11 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
             return Unsent.WITHHELD;
         }
         List<RecordBatch> batches = soundIn(recordsIn(data), offset, data.highWatermark());
+        int count = batches.size();
+        if (count > 1 && batches.getLast().baseOffset() != batches.get(count - 2).nextOffset()) {
+            // No later batch confirms the offset after this gap. The next read begins with the batch.
+            batches.removeLast();
+        }
         return batches.isEmpty() ? Unsent.UNAVAILABLE : new Sent(batches, data.highWatermark(), marksIn(data));
     }
 
