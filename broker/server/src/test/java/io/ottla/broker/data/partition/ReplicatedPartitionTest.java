@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.log.ListOffsetsHandler;
+import io.ottla.broker.data.follow.lane.FetchChecksum;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ProduceResponse;
@@ -45,6 +47,16 @@ class ReplicatedPartitionTest {
         topic.fetch(THREE, 1);
 
         assertThat(errorOf(written)).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
+    void aFetchWithAWrongChecksumIsRefused() {
+        ReplicatedTopic topic = new ReplicatedTopic(broker, 2, 1, 2);
+        FetchRequest request = topic.fetchRequest(TWO, 0);
+        FetchChecksum.addTo(request);
+        request.topics().getFirst().partitions().getFirst().fetchOffset(1);
+
+        assertThat(topic.requests.fetch.refusal(request)).isEqualTo(ErrorCode.CORRUPT_MESSAGE);
     }
 
     /** The follower asks for offset 0, and the network flips the lowest bit. */
