@@ -1,5 +1,12 @@
 package io.ottla.storage.segment;
 
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.segment.SegmentFileName.Stage;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+
 /**
  * Records of one segment that cannot be read.
  *
@@ -32,5 +39,15 @@ public record Damage(long fromOffset, long toOffset, String description, boolean
     /** Damage that begins at {@code offset}, and whose extent is unknown. */
     public static Damage at(long offset, String description) {
         return new Damage(offset, offset + 1, description);
+    }
+
+    /** The whole segment whose file is missing. Empty for any other failure. */
+    public static Optional<Damage> ofMissingFile(IOException failure) {
+        if (!(failure instanceof NoSuchFileException missing) || missing.getFile() == null) {
+            return Optional.empty();
+        }
+        return SegmentFileName.parse(Path.of(missing.getFile()).getFileName().toString())
+                .filter(name -> name.stage() == Stage.LIVE && name.kind() != Kind.PRODUCER_SNAPSHOT)
+                .map(name -> new Damage(name.baseOffset(), SEGMENT_END, missing.getFile() + " was removed"));
     }
 }

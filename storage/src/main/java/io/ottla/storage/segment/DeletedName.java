@@ -3,6 +3,7 @@ package io.ottla.storage.segment;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ public final class DeletedName {
 
     /**
      * Renames {@code file} to {@code marked}, and returns the new name. A full disk may have no room for the new name.
-     * Then the file is deleted at once, and the result is empty.
+     * Then the file is deleted at once, and the result is empty, as it is for a missing file.
      */
     public static Optional<Path> give(Disk disk, Path file, Path marked) throws IOException {
         // An earlier compaction may have left this name, and Windows replaces no file that a reader has open.
@@ -22,6 +23,8 @@ public final class DeletedName {
             return Optional.of(marked);
         } catch (DiskFullException full) {
             disk.delete(file);
+            return Optional.empty();
+        } catch (NoSuchFileException removedByHand) {
             return Optional.empty();
         }
     }

@@ -328,10 +328,15 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** False if the {@code .log} file is empty, or was deleted from outside. */
     public boolean hasStoredBytes() {
+        return sizeBytes > 0 && !isRemoved();
+    }
+
+    /** True if the {@code .log} file was deleted from outside. The segment may still have the file open. */
+    public boolean isRemoved() {
         try {
-            return sizeBytes > 0 && log.pool().disk().exists(log.path());
+            return !log.pool().disk().exists(log.path());
         } catch (IOException unknown) {
-            return true;
+            return false;
         }
     }
 

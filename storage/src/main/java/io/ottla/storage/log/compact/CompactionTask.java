@@ -4,6 +4,8 @@ import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.CompactionCount;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +72,9 @@ public final class CompactionTask {
                 // The files were deleted because the log has changed.
                 return new Step.Cancelled();
             }
-            throw new StorageFailure(logDir, "compacting " + name, refused);
+            return Damage.ofMissingFile(refused)
+                    .map(damage -> new Step.Damaged(new CorruptLogException(damage)))
+                    .orElseThrow(() -> new StorageFailure(logDir, "compacting " + name, refused));
         } catch (RuntimeException | Error damage) {
             // An unexpected error must not stop the cleaner thread, but this log is not compacted again.
             return compaction.isCancelled() ? new Step.Cancelled() : new Step.Damaged(damage);

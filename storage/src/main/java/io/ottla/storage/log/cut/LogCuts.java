@@ -11,9 +11,11 @@ import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,13 +91,32 @@ public final class LogCuts {
     }
 
     private long startOfCut(long offset, CutFile.Reason reason) throws IOException {
-        if (reason != CutFile.Reason.REPAIR) {
-            return isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset);
+        if (reason == CutFile.Reason.REPAIR) {
+            return startOfRepair(offset);
         }
+        long startOffset = isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset);
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(startOffset)));
+        if (startOffset > segment.baseOffset() && segment.isRemoved()) {
+            throw new CorruptLogException(new Damage(
+                    segment.baseOffset(),
+                    Damage.SEGMENT_END,
+                    "Segment " + segment.baseOffset() + " in " + log.folder + " was removed"));
+        }
+        return startOffset;
+    }
+
+    /** The last offset up to {@code offset} at which a damaged log can be truncated. */
+    private long startOfRepair(long offset) throws IOException {
         LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        long segmentStartOffset = Math.max(segment.baseOffset(), log.logStartOffset());
+        if (segment.isRemoved()) {
+            return segmentStartOffset;
+        }
         try {
             segment.find(offset);
             return startOfGap(offset);
+        } catch (NoSuchFileException missingIndex) {
+            return segmentStartOffset;
         } catch (CorruptLogException damaged) {
             // A damaged header hides the position, but that of the last sound batch is known.
             long soundOffset =

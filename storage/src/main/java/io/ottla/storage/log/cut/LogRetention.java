@@ -122,17 +122,21 @@ public final class LogRetention {
             return 0;
         }
         cutter.reader.forget();
-        if (appender.writer().background() != null) {
-            return guard.runRepeatable(DOING, () -> delete(choice, nowMs));
+        boolean isDiskSlow = appender.writer().background() != null;
+        if (!isDiskSlow) {
+            guard.runOrTakeBack(DOING, () -> {
+                appender.write();
+                return null;
+            });
         }
-        return guard.runOrTakeBack(DOING, () -> {
-            appender.write();
-            return delete(choice, nowMs);
-        });
+        int count = guard.runRepeatable(
+                DOING, () -> usesBucket() ? expiredLocally(log, STEP_SEGMENTS, nowMs) : choice.count());
+        LogGuard.Step<Integer> deletion = () -> delete(count, nowMs);
+        return isDiskSlow ? guard.runRepeatable(DOING, deletion) : guard.runOrTakeBack(DOING, deletion);
     }
 
-    private int delete(Choice choice, long nowMs) throws IOException {
-        int deleted = usesBucket() ? freeDisk(nowMs) : deleteRecords(choice.count(), nowMs);
+    private int delete(int count, long nowMs) throws IOException {
+        int deleted = usesBucket() ? freeDisk(Math.min(STEP_SEGMENTS, count), nowMs) : deleteRecords(count, nowMs);
         // A step may hold its last segment back, for a hole at its end.
         isStepFull = deleted >= STEP_SEGMENTS - 1;
         return deleted;
@@ -243,8 +247,7 @@ public final class LogRetention {
         return count(log, new Retention(-1, retention.retentionBytes()), STEP_SEGMENTS, nowMs);
     }
 
-    private int freeDisk(long nowMs) throws IOException {
-        int expired = Math.min(STEP_SEGMENTS, expiredLocally(log, STEP_SEGMENTS, nowMs));
+    private int freeDisk(int expired, long nowMs) throws IOException {
         // Below the recovery point, the segments' leader epochs are on disk.
         int dispensable = Math.max(
                 0,

@@ -88,7 +88,7 @@ public final class PartitionLog {
         this.reader = new LogReader(log);
         this.coldReads = new ColdReads(log, flusher);
         this.truncation = new LogTruncation(log, flusher);
-        this.guard = new LogGuard(log, appender, truncation);
+        this.guard = new LogGuard(log, appender, truncation, flusher::recoveryPoint);
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
         configure(config);

@@ -2,10 +2,14 @@ package io.ottla.storage.log.state;
 
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.MissingSegmentFile;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.Damage;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * Runs the disk operations of one {@code PartitionLog}, and reacts to their errors. Each operation is a {@link Step}.
@@ -22,6 +26,7 @@ public final class LogGuard {
     private final LogState log;
     private final Staging staging;
     private final Undo undo;
+    private final LongSupplier recoveryPoint;
     /** True if the files may contain parts of a failed append. */
     private boolean unsettled;
     /**
@@ -30,10 +35,11 @@ public final class LogGuard {
      */
     private OptionalLong unstableBefore = OptionalLong.empty();
 
-    public LogGuard(LogState log, Staging staging, Undo undo) {
+    public LogGuard(LogState log, Staging staging, Undo undo, LongSupplier recoveryPoint) {
         this.log = log;
         this.staging = staging;
         this.undo = undo;
+        this.recoveryPoint = recoveryPoint;
     }
 
     /** The batches that are not written yet. */
@@ -109,7 +115,7 @@ public final class LogGuard {
         });
     }
 
-    /** Runs a step that can simply be repeated after a shortage. */
+    /** Runs a step that can simply be repeated after a shortage, or after the repair of a {@link MissingSegmentFile}. */
     public <T> T runRepeatable(String doing, Step<T> step) {
         begin(doing);
         try {
@@ -119,9 +125,21 @@ public final class LogGuard {
                 log.environment.files().closeAll();
             }
             throw shortage(doing, shortage);
+        } catch (NoSuchFileException missing) {
+            Damage damage =
+                    Damage.ofMissingFile(missing).filter(this::isRepairable).orElseThrow(() -> giveUp(doing, missing));
+            throw new MissingSegmentFile(log.logDir(), doing + " " + log.partition, missing, damage);
         } catch (IOException refused) {
             throw giveUp(doing, refused);
         }
+    }
+
+    /** A repair replaces only a segment that is closed and flushed, and a flush needs all of the segment's files. */
+    private boolean isRepairable(Damage damage) {
+        int index = log.segments.floor(damage.fromOffset());
+        return log.health.isRepairable()
+                && index < log.segments.count() - 1
+                && log.endOfSegment(index) <= recoveryPoint.getAsLong();
     }
 
     /** Like {@link #runRepeatable}, for a step without a result. */

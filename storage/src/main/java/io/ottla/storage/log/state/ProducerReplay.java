@@ -9,6 +9,7 @@ import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
 /**
@@ -60,7 +61,16 @@ public final class ProducerReplay implements BatchVisitor {
         for (int i = Math.max(0, segments.floor(producers.endOffset()));
                 i <= last && producers.endOffset() < endOffset;
                 i++) {
-            segments.get(i).forEachBatch(producers.endOffset(), endOffset, this);
+            try {
+                segments.get(i).forEachBatch(producers.endOffset(), endOffset, this);
+            } catch (NoSuchFileException missing) {
+                if (!health.isRepairable()) {
+                    throw missing;
+                }
+                health.noteDamage(
+                        segments.get(i).baseOffset(),
+                        i < last ? segments.get(i + 1).baseOffset() : endOffset);
+            }
         }
         producers.advanceTo(endOffset);
         producers.logStartAdvanced(logStartOffset);

@@ -4,6 +4,7 @@ import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.MissingSegmentFile;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
@@ -222,7 +223,9 @@ public final class PartitionFailures {
      * the partition goes offline, unless its log can still be used.
      */
     public void failed(Partition partition, Throwable failure, ShardTurn turn) {
-        if (failure instanceof StorageFailure refused
+        if (failure instanceof MissingSegmentFile missing) {
+            damaged(partition, missing.damage(), turn);
+        } else if (failure instanceof StorageFailure refused
                 && refused.concernsLogDir()
                 && !missesOwnFile(partition, refused)) {
             storageFailed(refused, turn);
