@@ -38,7 +38,7 @@ final class GiveUpProgram extends ClientCommand {
 
     private static final String SIDE_EFFECTS =
             "A transaction that ended in these offsets can get another outcome, mainly if"
-                    + " they reach to the end of a segment. In a compacted topic, a key can get an older value back.";
+                    + " a segment is lost. In a compacted topic, a key can get an older value back.";
 
     GiveUpProgram(PrintStream out, PrintStream err) {
         super(out, err);

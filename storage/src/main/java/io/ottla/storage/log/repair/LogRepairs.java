@@ -114,6 +114,8 @@ public final class LogRepairs {
                 range,
                 damageIn(range),
                 log.health.lastingDamage(),
+                damageIn(range).stream().allMatch(damage -> damage.toOffset() < range.toOffset())
+                        || !log.segmentList.mayLackEnd(segment, range.toOffset()),
                 log.health.rebuild(),
                 log.epochs.entries(),
                 log.config().segments(),

@@ -13,6 +13,7 @@ import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ import java.util.TreeMap;
  *
  * <p>Each transaction keeps the outcome that consumers of this log have seen. The segment's transaction index lists the
  * aborted ones. Any other has committed, unless the producers' snapshot after the segment has it as open.
+ *
+ * <p>A start after a crash may have missed a commit marker, so that both files take a and b for one transaction. A record
+ * of b then proves the end of a, if it has a higher producer epoch. From transaction version 2 on, it always has.
  */
 final class LostMarkers {
     private final RepairPlan plan;
@@ -42,6 +46,9 @@ final class LostMarkers {
 
     /** The transactions that are open before the hole and have no known outcome yet, by producer. */
     private final Map<Long, ProducerView> open = new LinkedHashMap<>();
+
+    /** The offsets after the hole at which those transactions end by the index or the snapshot, by producer. */
+    private final Map<Long, Long> laterEnds = new HashMap<>();
 
     private final SortedMap<Long, RecordBatch> markers = new TreeMap<>();
 
@@ -68,7 +75,7 @@ final class LostMarkers {
             if (aborted.isPresent()) {
                 lost.addAborts(aborted.get());
                 Optional<ProducerSnapshot> atEnd = producers.storedAfter(plan);
-                if (atEnd.isPresent() && lost.isIndexWhole()) {
+                if (atEnd.isPresent() && plan.hasAllAborts()) {
                     lost.addCommits(atEnd.get(), old);
                 }
             }
@@ -80,27 +87,24 @@ final class LostMarkers {
 
     private void addAborts(List<AbortedTransaction> aborted) {
         for (AbortedTransaction transaction : aborted) {
-            ProducerView producer = open.remove(transaction.producerId());
-            if (producer != null && hole.contains(transaction.lastOffset())) {
-                add(producer, false, transaction.lastOffset());
+            if (!hole.contains(transaction.lastOffset())) {
+                laterEnds.putIfAbsent(transaction.producerId(), transaction.lastOffset());
+            } else if (open.containsKey(transaction.producerId())) {
+                add(open.remove(transaction.producerId()), false, transaction.lastOffset());
             }
         }
     }
 
-    /** Damage up to the segment's end may be a lost segment, whose aborts this index does not list. */
-    private boolean isIndexWhole() {
-        long endOffset = plan.range().toOffset();
-        return hole.toOffset() < endOffset && plan.damage().stream().allMatch(range -> range.toOffset() < endOffset);
-    }
-
     /** No file has the offset of a commit marker, so each takes the hole's first free offset. */
     private void addCommits(ProducerSnapshot atEnd, DamagedSegment old) throws IOException {
-        open.keySet()
-                .removeIf(producerId -> atEnd.find(producerId)
-                        .map(ProducerSnapshot.Entry::transactionFirstOffset)
-                        .filter(firstOffset -> 0 <= firstOffset && firstOffset < hole.fromOffset())
-                        .isPresent());
-        dropThoseThatCommitLater(old);
+        for (long producerId : open.keySet()) {
+            atEnd.find(producerId)
+                    .map(ProducerSnapshot.Entry::transactionFirstOffset)
+                    .filter(firstOffset -> 0 <= firstOffset && firstOffset < hole.fromOffset())
+                    .ifPresent(firstOffset -> laterEnds.putIfAbsent(producerId, Long.MAX_VALUE));
+        }
+        readUpToNextMarkers(old);
+        open.keySet().removeAll(laterEnds.keySet());
         long offset = hole.fromOffset();
         for (ProducerView producer : open.values()) {
             while (markers.containsKey(offset)) {
@@ -112,16 +116,18 @@ final class LostMarkers {
         }
     }
 
-    /** A transaction needs no marker if its producer's next marker commits. The hole may have no offset to spare. */
-    private void dropThoseThatCommitLater(DamagedSegment old) throws IOException {
+    private void readUpToNextMarkers(DamagedSegment old) throws IOException {
         Set<Long> awaited = new HashSet<>(open.keySet());
         long offset = hole.toOffset();
         while (!awaited.isEmpty() && offset < plan.range().toOffset()) {
             DamagedSegment.Piece piece = old.read(offset);
             for (BatchCursor cursor = new BatchCursor(piece.batches()); cursor.advance(); ) {
                 RecordBatch batch = LegacyMessage.headerOf(cursor.batch());
-                if (batch.isControl() && awaited.remove(batch.producerId()) && commits(batch)) {
-                    open.remove(batch.producerId());
+                if (awaited.contains(batch.producerId())) {
+                    noteLaterBatch(batch);
+                }
+                if (batch.isControl()) {
+                    awaited.remove(batch.producerId());
                 }
                 offset = batch.nextOffset();
             }
@@ -131,6 +137,19 @@ final class LostMarkers {
             if (piece.damagedToOffset().isPresent()) {
                 offset = Math.max(offset + 1, piece.damagedToOffset().getAsLong());
             }
+        }
+    }
+
+    /** A transaction needs no marker if its producer's next marker commits. The hole may have no offset to spare. */
+    private void noteLaterBatch(RecordBatch batch) {
+        long producerId = batch.producerId();
+        if (batch.isControl()) {
+            if (commits(batch)) {
+                open.remove(producerId);
+            }
+        } else if (batch.producerEpoch() > open.get(producerId).producerEpoch()
+                && batch.baseOffset() < laterEnds.getOrDefault(producerId, 0L)) {
+            laterEnds.remove(producerId);
         }
     }
 

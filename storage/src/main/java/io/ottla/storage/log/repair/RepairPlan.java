@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param range its offsets, without those below the log's start
  * @param damage the known damage within the range, ascending
  * @param lastingDamage the log's damage without its read errors
+ * @param hasAllAborts false if the segment stands for a lost or shortened one, whose aborts its transaction index may lack
  * @param rebuild empty if only this segment is repaired
  * @param rewrites how often the log's files had been compacted or truncated
  */
@@ -29,6 +30,7 @@ record RepairPlan(
         OffsetRange range,
         List<OffsetRange> damage,
         List<OffsetRange> lastingDamage,
+        boolean hasAllAborts,
         Optional<Rebuild> rebuild,
         List<EpochEntry> epochs,
         SegmentConfig config,

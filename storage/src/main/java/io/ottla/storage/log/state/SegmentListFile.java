@@ -9,6 +9,7 @@ import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Keeps the {@link SegmentList} of an open log that has other replicas. Belongs to the log's thread.
@@ -142,6 +143,18 @@ public final class SegmentListFile {
         list.apply(linesOfEnd(Entry.GROWING));
         list.writeWhole(log.environment.disk(), log.folder, false);
         isUnforced = true;
+    }
+
+    /**
+     * True if a closed segment may be shorter than it was, or lost segments may follow it before {@code nextBaseOffset}. False
+     * for a log without a list.
+     */
+    public boolean mayLackEnd(SegmentFacts segment, long nextBaseOffset) {
+        if (!isKept()) {
+            return false;
+        }
+        SortedMap<Long, Entry> listed = list.entries().subMap(segment.baseOffset(), nextBaseOffset);
+        return listed.size() != 1 || listed.firstEntry().getValue().sizeBytes() != segment.sizeBytes();
     }
 
     /** Returns true if the next flush must force the file. */

@@ -40,6 +40,10 @@ class GivenUpMarkerTest {
             a a+! a a- .                | 3 | 2   | ''
             a a+! a a- .                | 1 | 2   | ''
             a a+! .                     | 3 | ''  | ''
+            a a+!                       | 3 | ''  | ''
+            a a+!                       | 1 | ''  | ''
+            a b b+! a-!                 | 3 | 0   | ''
+            a .!                        | 3 | ''  | 0
             a a+! a .                   | 3 | ''  | 2
             a .! a a- .                 | 3 | 0   | ''
             a .! a .                    | 3 | ''  | 0
@@ -47,6 +51,7 @@ class GivenUpMarkerTest {
             a b c b-! c+! a+! a c a- .  | 3 | 1 6 | 7
             a a+! a! a a- a a-! a a+ .  | 3 | 3 5 | ''
             a .! a a+! a a- .           | 3 | 4   | ''
+            a .! a a-! a a+ .           | 3 | 0   | ''
             """)
     void eachTransactionKeepsItsOutcome(String script, int replicaCount, String aborted, String open) {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
@@ -55,11 +60,8 @@ class GivenUpMarkerTest {
             partition.create(replicas);
             partition.configure("min.insync.replicas", "1");
             append(partition, words);
-            List<Integer> lost = IntStream.range(0, words.size())
-                    .filter(offset -> words.get(offset).endsWith("!"))
-                    .boxed()
-                    .toList();
-            replicas.forEach(node -> damage(partition, node, lost));
+            closeSegment(partition);
+            replicas.forEach(node -> damage(partition, node, words));
             replicas.forEach(partition::awaitDamage);
 
             giveUp(partition, replicas);
@@ -72,12 +74,38 @@ class GivenUpMarkerTest {
         }
     }
 
+    /** The starts read the producers from the damaged segment, and so take two transactions for one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a a+! a a- .                | 2   | ''
+            a a+! a .                   | ''  | 2
+            a a-! a a+ .                | 0   | ''
+            a .! a a- .                 | 0   | ''
+            a .! a .                    | ''  | 0
+            """)
+    void eachTransactionKeepsItsOutcomeAfterACrash(String script, String aborted, String open) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            List<String> words = List.of(script.split(" "));
+            append(partition, words);
+            partition.cluster.hosts().forEach(SimulatedHost::kill);
+            ScriptedPartition.ALL.forEach(node -> damage(partition, node, words));
+            partition.cluster.hosts().forEach(SimulatedHost::start);
+            ScriptedPartition.ALL.forEach(partition::start);
+            ScriptedPartition.ALL.forEach(partition::awaitDamage);
+
+            giveUp(partition, ScriptedPartition.ALL);
+
+            ScriptedPartition.ALL.forEach(node -> assertOutcomes(partition, node, aborted, open));
+        }
+    }
+
     /** The abort was in the second segment, so the first segment's index cannot tell that the transaction has committed. */
     @Test
     void aTransactionThatEndedInALostSegmentIsNotTakenForCommitted() {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
             partition.create(List.of(1, 2));
             append(partition, List.of("a", "roll", "a-"));
+            closeSegment(partition);
             partition.cluster.host(2).kill();
             partition.restart(1, () -> partition.lose(1, 1));
             partition.awaitDamage(1);
@@ -116,16 +144,22 @@ class GivenUpMarkerTest {
                 partition.append(record.producer(producerId, epoch, sequence).transactional());
             }
         }
+    }
+
+    private static void closeSegment(ScriptedPartition partition) {
         partition.onLeader(log -> log.roll(partition.nowMs()));
         partition.fill(4);
     }
 
     /** Changes three bytes of each batch, which is more than a repair can correct. */
-    private static void damage(ScriptedPartition partition, int node, List<Integer> offsets) {
+    private static void damage(ScriptedPartition partition, int node, List<String> words) {
         partition.cluster.log().expectFindings();
         Path segment = partition.segments(node).getFirst();
         List<RecordBatch> batches = partition.files(node).batches(segment);
-        for (int offset : offsets) {
+        int[] lost = IntStream.range(0, words.size())
+                .filter(offset -> words.get(offset).endsWith("!"))
+                .toArray();
+        for (int offset : lost) {
             for (int inBatch : List.of(22, 50, 65)) {
                 partition.files(node).flipBit(segment, 8L * (batches.get(offset).position() + inBatch) + 5);
             }
