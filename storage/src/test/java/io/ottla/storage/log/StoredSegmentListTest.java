@@ -102,7 +102,7 @@ class StoredSegmentListTest {
 
     /** That sample has only a list and its file of changes, so the test writes the same segments again. */
     @Test
-    void aLongListOfRelease120GivesWayToOneFromTheFolder() throws IOException {
+    void aLongListOfRelease120ShowsASegmentThatIsLostWithItsIndexes() throws IOException {
         // A log without other replicas writes no list of its own.
         fill(bed.open());
         bed.disk = bed.simulatedDisk().afterKill();
@@ -111,11 +111,10 @@ class StoredSegmentListTest {
             bed.disk.delete(file(100, kind));
         }
 
-        RecoveredLog found = bed.recoverReplica(END_OFFSET, false);
+        RecoveredLog found = bed.with("cleanup.policy", "compact").recoverReplica(END_OFFSET, false);
 
         assertThat(found.logEndOffset()).isEqualTo(END_OFFSET);
-        assertThat(found.health().condition()).isEqualTo(LogCondition.SOUND);
-        assertThat(found.health().doubtedGaps()).containsExactly(new OffsetRange(100, 101));
+        assertThat(found.health().damage()).containsExactly(new OffsetRange(100, 101));
         assertThat(bed.names()).doesNotContain("segment-list-changes");
     }
 }

@@ -10,12 +10,14 @@ import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
 /**
  * The segments that a replica's log must have. A listed segment without its file is lost, and a file that the list does
@@ -84,13 +86,28 @@ public final class SegmentList {
             ByteBuffer content =
                     AtomicFile.read(disk, folder.resolve(SegmentFileName.LIST)).orElse(ByteBuffer.allocate(0));
             SealedText.Series series = SealedText.parseSeries(content.duplicate());
-            // A line for the offset -1 is one by which release 1.2.0 has pointed to another file.
-            list.apply(series.lines().stream()
-                    .filter(line -> !line.startsWith("-1 "))
-                    .toList());
-            list.fileBytes = series.isTorn() ? 0 : content.remaining();
+            boolean isReference =
+                    series.lines().size() == 1 && series.lines().getFirst().startsWith("-1 ");
+            list.apply(isReference ? referredLines(disk, folder, series.lines().getFirst()) : series.lines());
+            list.fileBytes = series.isTorn() || isReference ? 0 : content.remaining();
         }
         return list;
+    }
+
+    /**
+     * Release 1.2.0 keeps a long list in another file until its clean stop, and refers to that file by the line {@code -1
+     * CRC LENGTH aborted}. Returns no lines if the file is damaged.
+     */
+    private static List<String> referredLines(Disk disk, Path folder, String reference) throws IOException {
+        String[] words = reference.split(" ", -1);
+        ByteBuffer text = AtomicFile.read(disk, folder.resolve(SegmentFileName.LIST + "-changes"))
+                .orElse(ByteBuffer.allocate(0));
+        text.limit(Math.min(text.limit(), Integer.parseInt(words[2])));
+        CRC32C crc = new CRC32C();
+        crc.update(text.duplicate());
+        return (int) crc.getValue() == Integer.parseInt(words[1])
+                ? StandardCharsets.UTF_8.decode(text).toString().lines().toList()
+                : List.of();
     }
 
     void apply(List<String> lines) {
