@@ -5,6 +5,7 @@ import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.state.RebuildFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,12 +13,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Renames the folders of logs that are no longer used. {@link #rename} keeps the renamed folder. {@link #delete}
  * returns a deletion for the caller to run later. Owned by {@link LogDirs}, and used only by its thread.
  */
 final class FolderRemoval {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderRemoval.class);
+
     private final Disk disk;
     /** The data folders in which a power failure could undo a removal. */
     private final Set<LogDir> unforced = new LinkedHashSet<>();
@@ -90,6 +95,22 @@ final class FolderRemoval {
             return Optional.empty();
         } catch (IOException refused) {
             throw StorageFailure.of(dir.path(), "renaming " + folder + " to " + deletedName, refused);
+        }
+    }
+
+    /** Lets Kafka start beside the stray and deleted logs of a data folder, even if they were being rebuilt. */
+    void hideRebuildsIn(LogDir dir) throws IOException {
+        disk.list(dir.path()).stream()
+                .filter(name -> PartitionFolder.State.STRAY.isOf(name) || PartitionFolder.State.DELETED.isOf(name))
+                .forEach(name -> hideRebuild(disk, dir.path().resolve(name)));
+    }
+
+    /** A failure does Ottla no harm, and Kafka names the file that it refuses. */
+    static void hideRebuild(Disk disk, Path unusedLog) {
+        try {
+            RebuildFile.hide(disk, unusedLog);
+        } catch (IOException refused) {
+            LOG.debug("Could not look for a rebuild in {}", unusedLog, refused);
         }
     }
 

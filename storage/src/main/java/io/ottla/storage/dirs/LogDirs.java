@@ -406,6 +406,7 @@ public final class LogDirs implements AutoCloseable {
                     LOG.warn(
                             "{} is not marked as cleanly stopped: some of its logs could not be opened or closed", dir);
                 } else if (journals.delete(dir)) {
+                    removal.hideRebuildsIn(dir);
                     CleanShutdownMarker.write(disk, dir.path(), brokerEpoch);
                 }
             } catch (IOException refused) {

@@ -7,6 +7,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.journal.JournalReplay;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.state.RebuildFile;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -126,6 +127,7 @@ public final class StoppedFolder implements AutoCloseable {
         Path stray = path.resolve(PartitionFolder.strayNameOf(partition, id));
         disk.rename(folderOf(partition), stray);
         disk.forceDirectory(path);
+        FolderRemoval.hideRebuild(disk, stray);
         return stray;
     }
 
@@ -136,6 +138,7 @@ public final class StoppedFolder implements AutoCloseable {
         }
         // Kafka may have changed the log after its list was written.
         dropList(stray);
+        RebuildFile.reveal(disk, stray);
         disk.rename(stray, folderOf(partition));
         disk.forceDirectory(path);
     }

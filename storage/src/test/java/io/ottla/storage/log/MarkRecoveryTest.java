@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +48,16 @@ class MarkRecoveryTest {
         assertThat(recover(true, cleanedOffset))
                 .as("at the next start")
                 .isEqualTo(new CompactionMarks(removed, cleaned));
+    }
+
+    /** An operator has renamed a {@code -stray} directory by hand. */
+    @Test
+    void aRebuildGoesOnIfItsFileWasHidden() throws IOException {
+        String name = "rebuild-4-9-0-0-let_ottla_finish_before_starting_kafka.snapshot";
+        bed.disk.open(bed.folder.resolve(name + ".unused"), Disk.Mode.CREATE).close();
+
+        assertThat(marksAfterKill(true, OptionalLong.empty()).rebuild()).contains(new Rebuild(4, 9));
+        assertThat(bed.names()).contains(name);
     }
 
     /** A restore over the folder leaves the rebuild's file, and brings back the segments that it had replaced. */

@@ -7,6 +7,7 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.Mark;
+import io.ottla.storage.log.state.RebuildFile;
 import io.ottla.storage.log.state.StoredMarks;
 import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
@@ -36,7 +37,7 @@ record FoundLog(
     static FoundLog gather(Disk disk, RecoveryRequest request, Optional<ExpectedLog> ofReplica) throws IOException {
         ExpectedLog expected = ofReplica.orElse(NOTHING);
         LogHealth health = new LogHealth(expected.condition());
-        List<String> names = disk.list(request.folder());
+        List<String> names = RebuildFile.reveal(disk, request.folder());
         if (!request.cleanShutdown() && names.equals(List.of(PartitionMetadataFile.NAME))) {
             finishCreation(disk, request.folder());
         }
