@@ -146,6 +146,29 @@ class StaleReplicaTest {
         assertThat(partition.keys(3)).isEqualTo(partition.keys(1));
     }
 
+    /** The leader has just started, and its high watermark stands still while too few replicas are in sync. */
+    @Test
+    void aStaleReplicaIsCopiedIfItHasLearnedNoHighWatermark() {
+        stayAway();
+        partition.configure("min.insync.replicas", "3");
+        cluster.hosts().forEach(SimulatedHost::kill);
+        ScriptedPartition.ALL.forEach(this::forgetHighWatermarks);
+        cluster.hosts().forEach(SimulatedHost::start);
+        partition.start(3);
+        partition.await("the log is stale", () -> partition.rebuiltOffset(3) >= 0);
+        assertThat(partition.log(3).highWatermark()).isZero();
+
+        partition.configure("min.insync.replicas", "2");
+
+        absence.check();
+    }
+
+    private void forgetHighWatermarks(int node) {
+        for (Path dir : cluster.plan().logDirs()) {
+            partition.files(node).delete(dir.resolve("replication-offset-checkpoint"));
+        }
+    }
+
     @Test
     void aShortAbsenceCostsNoCopy() {
         KeyedWriter.COMPACTED.forEach(partition::configure);
