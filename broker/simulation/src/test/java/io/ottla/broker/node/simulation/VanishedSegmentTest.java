@@ -117,7 +117,7 @@ class VanishedSegmentTest {
     private void remove(int segment, String suffixes) {
         cluster.log().expectFindings();
         Path log = partition.segments(1).get(segment);
-        for (String suffix : suffixes.split(" ")) {
+        for (String suffix : suffixes.split(" ", -1)) {
             partition.files(1).delete(Path.of(log.toString().replace(".log", "." + suffix)));
         }
     }
