@@ -42,14 +42,18 @@ class LeftRebuildTest {
             write(ottla);
             var written = Contents.of(ottla).topics().get(TOPIC).records();
             ottla.stop();
-            // The file of a rebuild that has just begun. MarkRecoveryTest and a stored sample have the same form.
-            Files.createFile(log.resolve("rebuild-0-0-0-0-" + ADVICE + ".snapshot"));
+            // The file of a rebuild that has just begun. Ottla removes it below only if it takes the name for its own.
+            String rebuild = "rebuild-0-0-0-0-" + ADVICE + ".snapshot";
+            Files.createFile(log.resolve(rebuild));
 
             kafka.launch();
             Await.until(Duration.ofMinutes(3), () -> "the refusal", () -> !kafka.isRunning());
             assertThat(kafka.stop()).as("exit code").isNotZero();
             assertThat(Files.readString(kafka.logFile())).contains(ADVICE);
 
+            // No broker finishes the rebuild of a stray log.
+            Path stray = Files.createDirectory(log.resolveSibling("former-0." + "0".repeat(32) + "-stray"));
+            Files.createFile(stray.resolve(rebuild));
             ottla.start();
             Await.until(() -> rebuildsIn(log).isEmpty());
             ottla.stop();
