@@ -34,6 +34,7 @@ record Healing(SimulatedCluster cluster) {
         cluster.clients().check(cluster.checks().withCompacted());
         for (CommittedRecords records : cluster.checks().withKeyed()) {
             records.copies.check();
+            replicas(records).forEach(host -> TransactionIndexes.check(records, host));
             switch (records.history.kind()) {
                 case WHOLE -> {}
                 case SHORT -> replicas(records).forEach(host -> KeyedWriter.checkKeys(records, host));

@@ -2,7 +2,6 @@ package io.ottla.broker.node.simulation;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.RecordReader;
@@ -10,10 +9,8 @@ import io.ottla.wire.batch.TransactionMarker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -28,9 +25,6 @@ final class LatestRecords {
     /** By producer id, the records that await their marker. */
     private final Map<Long, List<Entry>> open = new HashMap<>();
 
-    /** The offsets of the batches whose marker is an abort. */
-    private final Set<Long> aborted = new HashSet<>();
-
     private final LongConsumer onObsolete;
 
     private record Entry(String key, long offset, long batchOffset, boolean isTombstone) {}
@@ -40,10 +34,7 @@ final class LatestRecords {
         this.onObsolete = onObsolete;
     }
 
-    /**
-     * Checks that a replica has the same value of each key as the whole history and no open transaction, and that its
-     * transaction indexes agree with its markers.
-     */
+    /** Checks that a replica has the same value of each key as the whole history, and no open transaction. */
     static void check(CommittedRecords records, SimulatedHost host) {
         LatestRecords expected = of(records.batches().keySet().stream().map(records.history::at));
         LatestRecords found = of(records.files.batchesOn(host));
@@ -53,22 +44,6 @@ final class LatestRecords {
                             + " in place of " + expected.values(),
                     records.end());
         }
-        PartitionLog log = records.logOn(host).orElseThrow();
-        for (RecordBatch batch : records.files.batchesOn(host).toList()) {
-            boolean hasRecords = batch.isTransactional() && !batch.isControl() && batch.recordCount() > 0;
-            if (hasRecords && isListedAsAborted(batch, log) != found.aborted.contains(batch.baseOffset())) {
-                throw records.failure(
-                        "the transaction index of node " + host.id + " contradicts a marker", batch.baseOffset());
-            }
-        }
-    }
-
-    /** Consumers learn of an abort from the transaction index, before they reach the marker. */
-    private static boolean isListedAsAborted(RecordBatch batch, PartitionLog log) {
-        return log.abortedTransactions(batch.baseOffset(), batch.nextOffset()).stream()
-                .anyMatch(listed -> listed.producerId() == batch.producerId()
-                        && listed.firstOffset() <= batch.lastOffset()
-                        && batch.baseOffset() < listed.lastOffset());
     }
 
     private static LatestRecords of(Stream<RecordBatch> batches) {
@@ -117,7 +92,6 @@ final class LatestRecords {
             if (commits) {
                 commit(entry);
             } else {
-                aborted.add(entry.batchOffset());
                 onObsolete.accept(entry.batchOffset());
             }
         }
