@@ -1,6 +1,7 @@
 package io.ottla.bench.zones;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,16 @@ final class Steps {
 
     /** Starts the brokers, creates the topics, and leaves the producer writing. */
     void setUp(int recordsPerSecond) throws IOException, ExecutionException, InterruptedException {
+        createTopics();
+        run("write to each partition", () -> {
+            writes.writeToAll();
+            topics.awaitInSync();
+        });
+        writes.begin(recordsPerSecond);
+    }
+
+    /** Starts the brokers, and creates the topics. */
+    void createTopics() throws IOException, ExecutionException, InterruptedException {
         System.out.println("| step | time, s | slowest write, s | brokers' CPU, s | largest broker, MiB "
                 + "| controller elections | warnings |\n|---|---:|---:|---:|---:|---:|---:|");
         run("start the brokers", () -> {
@@ -44,19 +55,16 @@ final class Steps {
             topics.create();
             brokers.awaitLogs((long) topics.partitions().size() * Topics.REPLICAS);
         });
-        run("write to each partition", () -> {
-            writes.writeToAll();
-            topics.awaitInSync();
-        });
-        writes.begin(recordsPerSecond);
     }
 
-    void run(String name, Step step) throws IOException, ExecutionException, InterruptedException {
+    /** Returns the slowest write of the step. */
+    Duration run(String name, Step step) throws IOException, ExecutionException, InterruptedException {
         long cpuMs = brokers.cpuMs();
         int warnings = brokers.warnings().size();
         long beganNanos = System.nanoTime();
         step.run();
         double seconds = (System.nanoTime() - beganNanos) / 1e9;
+        Duration slowestWrite = writes.takeLongestWait();
         long earlierEpoch = epoch;
         epoch = topics.quorum().leaderEpoch();
         System.out.printf(
@@ -64,11 +72,12 @@ final class Steps {
                 "| %s | %.1f | %.1f | %.1f | %d | %d | %,d |%n",
                 name,
                 seconds,
-                writes.takeLongestWait().toMillis() / 1e3,
+                slowestWrite.toMillis() / 1e3,
                 (brokers.cpuMs() - cpuMs) / 1e3,
                 brokers.largestResidentKib() / 1024,
                 epoch - earlierEpoch,
                 brokers.warnings().size() - warnings);
+        return slowestWrite;
     }
 
     /** Ends the writes, and checks them. */

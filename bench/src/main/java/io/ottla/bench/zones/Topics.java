@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -24,6 +26,7 @@ final class Topics implements AutoCloseable {
     static final Patience PATIENCE = new Patience(Duration.ofMinutes(10));
 
     private static final int PARTITIONS_OF_TOPIC = 50;
+    private static final int SAMPLED_TOPICS = 10;
 
     /** A controller writes at most 10,000 records for one request. */
     private static final int TOPICS_OF_REQUEST = 100;
@@ -52,13 +55,27 @@ final class Topics implements AutoCloseable {
                 .toList();
     }
 
+    /** The partitions of a few topics, spread over all. */
+    List<TopicPartition> sampled() {
+        return partitions().stream().filter(this::isSampled).toList();
+    }
+
+    List<TopicPartition> unsampled() {
+        return partitions().stream().filter(partition -> !isSampled(partition)).toList();
+    }
+
+    private boolean isSampled(TopicPartition partition) {
+        int number = Integer.parseInt(partition.topic().substring(PREFIX.length()));
+        return number % Math.ceilDiv(topics.size(), SAMPLED_TOPICS) == 0;
+    }
+
     void awaitBrokers(int count) throws InterruptedException {
         PATIENCE.await(
                 count + " brokers", () -> admin.describeCluster().nodes().get().size() == count);
     }
 
     void create() throws ExecutionException, InterruptedException {
-        for (List<NewTopic> some : inRequests(topics)) {
+        for (List<NewTopic> some : inRequests(topics, TOPICS_OF_REQUEST)) {
             var created = admin.createTopics(some);
             for (NewTopic topic : some) {
                 ids.add(created.topicId(topic.name()).get());
@@ -67,14 +84,14 @@ final class Topics implements AutoCloseable {
     }
 
     void delete() throws ExecutionException, InterruptedException {
-        for (List<Uuid> some : inRequests(ids)) {
+        for (List<Uuid> some : inRequests(ids, TOPICS_OF_REQUEST)) {
             admin.deleteTopics(TopicCollection.ofTopicIds(some)).all().get();
         }
     }
 
-    private static <T> List<List<T>> inRequests(List<T> all) {
-        return IntStream.iterate(0, first -> first < all.size(), first -> first + TOPICS_OF_REQUEST)
-                .mapToObj(first -> all.subList(first, Math.min(all.size(), first + TOPICS_OF_REQUEST)))
+    private static <T> List<List<T>> inRequests(List<T> all, int size) {
+        return IntStream.iterate(0, first -> first < all.size(), first -> first + size)
+                .mapToObj(first -> all.subList(first, Math.min(all.size(), first + size)))
                 .toList();
     }
 
@@ -103,6 +120,15 @@ final class Topics implements AutoCloseable {
 
     void awaitInSync() throws InterruptedException {
         awaitAll("all replicas to be in sync", one -> one.isr().size() == REPLICAS);
+    }
+
+    void electPreferredLeaders() throws ExecutionException, InterruptedException {
+        for (List<TopicPartition> some : inRequests(partitions(), TOPICS_OF_REQUEST * PARTITIONS_OF_TOPIC)) {
+            admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(some))
+                    .partitions()
+                    .get();
+        }
+        awaitAll("the preferred leaders", partition -> partition.replicas().getFirst().equals(partition.leader()));
     }
 
     QuorumInfo quorum() throws ExecutionException, InterruptedException {

@@ -23,7 +23,8 @@ public final class Zones implements Callable<Integer> {
 
     enum Case {
         RACKS(12, 3_000),
-        PARTITIONS(6, 30_000);
+        PARTITIONS(6, 30_000),
+        STOP(3, 30_000);
 
         private final int brokers;
         private final int partitions;
@@ -34,16 +35,16 @@ public final class Zones implements Callable<Integer> {
         }
     }
 
-    @Option(names = "--case", description = "racks (the default) or partitions")
+    @Option(names = "--case", description = "racks (the default), partitions or stop")
     private Case chosen = Case.RACKS;
 
     @Option(names = "--target", split = ",", description = "ottla (the default), reference for Kafka, or both")
     private List<TargetKind> targets = List.of(TargetKind.OTTLA);
 
-    @Option(names = "--brokers", description = "12 by default, or 6 in the case partitions")
+    @Option(names = "--brokers", description = "by default 12 for racks, 6 for partitions, and 3 for stop")
     private Integer brokers;
 
-    @Option(names = "--partitions", description = "with three replicas; 3000 by default, or 30000 in that case")
+    @Option(names = "--partitions", description = "with three replicas; by default 3000 for racks, else 30000")
     private Integer partitions;
 
     @Option(names = "--rate", description = "the records of 1,000 bytes in a second; ${DEFAULT-VALUE} by default")
@@ -70,7 +71,7 @@ public final class Zones implements Callable<Integer> {
         if (brokers < (chosen == Case.RACKS ? BROKERS_MIN : Topics.REPLICAS)
                 || partitions < 1
                 || recordsPerSecond < 1) {
-            System.err.println("bench/zones needs a partition, a rate, and 6 brokers, or 3 in the case partitions");
+            System.err.println("bench/zones needs a partition, a rate, and 3 brokers, or 6 in the case racks");
             return CommandLine.ExitCode.USAGE;
         }
         new Launcher(Installation.ottlaHome()).prepare();
@@ -87,12 +88,14 @@ public final class Zones implements Callable<Integer> {
         boolean isMet;
         try (Brokers cluster = new Brokers(kind, folder, brokers, isC1);
                 Topics topics = new Topics(cluster.connection(), partitions);
-                NumberedWrites writes = new NumberedWrites(cluster.connection(), topics.partitions())) {
+                NumberedWrites writes = new NumberedWrites(
+                        cluster.connection(), chosen == Case.STOP ? topics.sampled() : topics.partitions())) {
             Steps steps = new Steps(cluster, topics, writes);
             try {
                 switch (chosen) {
                     case RACKS -> new RacksCase(cluster, topics, writes, steps).run(recordsPerSecond);
                     case PARTITIONS -> new PartitionsCase(cluster, topics, writes, steps).run(recordsPerSecond);
+                    case STOP -> new StopCase(cluster, topics, writes, steps).run(recordsPerSecond);
                 }
             } catch (ExecutionException | RuntimeException | AssertionError failure) {
                 steps.goal("the run reaches its end", false, failure.toString());
