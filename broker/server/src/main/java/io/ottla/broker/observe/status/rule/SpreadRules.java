@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,26 +29,55 @@ final class SpreadRules {
         if (state.racks().size() < 2) {
             return List.of();
         }
-        return Stream.concat(replicas(state).stream(), state.quorum().flatMap(quorum -> voters(state, quorum)).stream())
+        Optional<Finding> ofReplicas = replicas(state).or(() -> replicasBesideCordons(state));
+        return Stream.concat(ofReplicas.stream(), state.quorum().flatMap(quorum -> voters(state, quorum)).stream())
                 .toList();
     }
 
     /** The limit that {@code ottla balance} would keep. */
     static RackLimit limitIn(ClusterState state) {
+        return limitIn(state, broker -> broker.isRunning() && !broker.isCordoned());
+    }
+
+    private static RackLimit limitIn(ClusterState state, Predicate<Broker> takesReplicas) {
         Map<Integer, String> racks = new HashMap<>();
         Set<Integer> open = new HashSet<>();
         for (Broker broker : state.brokers()) {
             broker.rack().ifPresent(rack -> racks.put(broker.id(), rack));
-            if (broker.isRunning() && !broker.isCordoned()) {
+            if (takesReplicas.test(broker)) {
                 open.add(broker.id());
             }
         }
         return new RackLimit(racks, open::contains);
     }
 
-    /** A partition on the move is judged by its target. */
     private static Optional<Finding> replicas(ClusterState state) {
-        RackLimit limit = limitIn(state);
+        boolean doAllRun = state.runningIds().size() == state.brokers().size();
+        return replicasAbove(limitIn(state), state)
+                .map(finding -> finding.remedy(
+                        "Spread the replicas over the racks" + (doAllRun ? "" : " once all brokers run")
+                                + ". On a busy cluster, add --throttle:",
+                        "balance",
+                        "--apply",
+                        CONNECTION));
+    }
+
+    /** Finds the partitions whose better places are all cordoned, as after the drain of a rack that still runs. */
+    private static Optional<Finding> replicasBesideCordons(ClusterState state) {
+        List<Integer> cordoned = state.brokers().stream()
+                .filter(broker -> broker.isRunning() && broker.isCordoned())
+                .map(Broker::id)
+                .toList();
+        if (cordoned.isEmpty()) {
+            return Optional.empty();
+        }
+        return replicasAbove(limitIn(state, Broker::isRunning), state)
+                .map(finding -> finding.remedy("Remove the cordon of " + Words.numbered("broker", cordoned)
+                        + ", or add brokers in another rack. Then run ottla balance --apply."));
+    }
+
+    /** A partition on the move is judged by its target. */
+    private static Optional<Finding> replicasAbove(RackLimit limit, ClusterState state) {
         List<Partition> atRisk = state.partitions()
                 .map(one -> one.removing().isEmpty() ? one : one.afterMove())
                 .filter(one -> isAtRisk(one, limit))
@@ -59,17 +89,10 @@ final class SpreadRules {
                 .filter(one ->
                         limit.mostInOneRack(one.replicas()) == one.replicas().size())
                 .count();
-        boolean doAllRun = state.runningIds().size() == state.brokers().size();
         return Optional.of(ReplicaRules.about(Kind.REPLICAS_SHARE_RACK, atRisk, "would not survive the loss of a rack")
                 .because(ReplicaRules.named(atRisk)
                         + "So many replicas share a rack that acks=all would fail without that rack."
-                        + (whole == 0 ? "" : " One rack has all replicas of " + Words.some(whole, "partition") + "."))
-                .remedy(
-                        "Spread the replicas over the racks" + (doAllRun ? "" : " once all brokers run")
-                                + ". On a busy cluster, add --throttle:",
-                        "balance",
-                        "--apply",
-                        CONNECTION));
+                        + (whole == 0 ? "" : " One rack has all replicas of " + Words.some(whole, "partition") + ".")));
     }
 
     /** True if better places would keep the partition writable, or at least keep one of its replicas. */

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Six brokers lie in three racks. Rack c has the brokers 3 and 6, and each rack has one of the voters 1, 2 and 3. */
+/** Six brokers lie in three racks. Rack c has the brokers 3, 6, and each rack has one of the voters 1, 2 and 3. */
 class RackRulesTest {
     private static final List<Integer> OUTSIDE_C = List.of(1, 2, 4, 5);
     private static final List<Integer> IN_C = List.of(3, 6);
@@ -79,8 +79,18 @@ class RackRulesTest {
     }
 
     @Test
-    void aDrainedRackIsNoPlaceForReplicas() {
+    void theRiskAfterTheDrainOfARackIsReportedWithItsCordons() {
         placed(2, 1, 4, 2).cordoned.addAll(IN_C);
+
+        assertThat(facts.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo(Kind.REPLICAS_SHARE_RACK);
+            assertThat(finding.remedy()).startsWith("Remove the cordon of brokers 3, 6,");
+        });
+    }
+
+    @Test
+    void aCordonIsNoRiskWhileTheReplicasAreSpread() {
+        placed(2, 1, 2, 3).cordoned.addAll(IN_C);
 
         assertThat(facts.kinds()).isEmpty();
     }
