@@ -19,8 +19,11 @@ import org.slf4j.LoggerFactory;
  * shards.
  */
 public final class InSyncChanges {
-    /** The highest number of changes in one request. */
-    static final int CHANGES_MAX = 10_000;
+    /**
+     * The highest number of changes in one request. The controller decides a request in one turn, and serves neither
+     * Raft nor heartbeats meanwhile. Its own steps have the same size.
+     */
+    private static final int CHANGES_MAX = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(InSyncChanges.class);
 

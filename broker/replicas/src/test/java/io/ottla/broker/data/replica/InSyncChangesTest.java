@@ -6,6 +6,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -57,6 +58,20 @@ class InSyncChangesTest {
         shard.turn(1);
 
         assertThat(requests.getLast()).containsExactly(newer);
+    }
+
+    @Test
+    void manyChangesAreSplitIntoShortTurnsOfTheController() {
+        for (int partition = 0; partition <= 2_500; partition++) {
+            ask(partition, 1);
+        }
+
+        while (!unanswered.isEmpty()) {
+            unanswered.remove().accept(Collections.nCopies(requests.getLast().size(), new InSyncAnswer.Unsent()));
+            shard.turn(1);
+        }
+
+        assertThat(requests).extracting(List::size).containsExactly(1, 1_000, 1_000, 500);
     }
 
     /** The leader asks again only after an answer. */
