@@ -110,6 +110,18 @@ public final class Ottla implements AutoCloseable {
     }
 
     /**
+     * Stops the broker as {@code ottla start} does on a signal. If other brokers take over its partitions, it serves for
+     * another {@code broker.heartbeat.interval.ms} (2 s), so that clients learn of the new leaders and coordinators.
+     * Otherwise like {@link #close}, which tests should prefer.
+     */
+    public void closeGracefully() {
+        if (testEndpoint.isEmpty()) {
+            broker.get().closeGracefully();
+        }
+        close();
+    }
+
+    /**
      * Stops the broker: reads no more requests, answers those in flight, writes the logs to disk, and marks the data
      * folders as cleanly closed. A second call does nothing.
      */

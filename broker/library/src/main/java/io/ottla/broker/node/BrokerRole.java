@@ -163,6 +163,7 @@ final class BrokerRole {
             network.drain();
         });
         parts.forEach(BrokerPart::afterJoin);
+        node.parts().addGracePeriod("The redirection of clients", () -> membership.redirectClients(cluster));
         node.parts().add("The leaderships", () -> membership.leaveIfOthersAreActive(cluster));
 
         folders.sendAll();

@@ -16,7 +16,6 @@ import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
-import io.ottla.controller.image.NodesImage;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.log.StorageFailure;
 import java.util.List;
@@ -46,6 +45,9 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     private DirectoryReports directoryReports;
 
     private Shard owner;
+
+    /** True if the broker led partitions when its stop began, while other brokers were active. */
+    private boolean hasHandedOver;
 
     MembershipWiring(Node node, NetworkWiring network, RegisteredDirs registered) {
         this.node = node;
@@ -160,9 +162,32 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     }
 
     void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {
-        NodesImage nodes = cluster.controller().image().nodes();
-        if (nodes.hasActiveBesides(node.id())) {
+        if (areOthersActive(cluster)) {
+            hasHandedOver = cluster.controller().image().topics().counts().ledBy(node.id()) > 0;
             leave(cluster);
+        }
+    }
+
+    private boolean areOthersActive(ControllerAccess cluster) {
+        return cluster.controller().image().nodes().hasActiveBesides(node.id());
+    }
+
+    /**
+     * Goes on serving after the hand-over, so that busy clients get NOT_LEADER_OR_FOLLOWER or NOT_COORDINATOR before
+     * the port closes. For example, aiokafka looks for a new transaction coordinator only after that error.
+     *
+     * <p>The wait takes {@code broker.heartbeat.interval.ms}, with Kafka's default of 2 s, since Kafka's broker gets
+     * the controller's consent only with a later heartbeat. It ends early if the whole cluster stops.
+     */
+    void redirectClients(ControllerAccess cluster) throws InterruptedException, ExecutionException {
+        if (!hasHandedOver) {
+            return;
+        }
+        long endMs = node.machine().steadyMs() + settings.controller().brokerHeartbeatIntervalMs();
+        try (RunningVoters voters = runningVoters(cluster.controller())) {
+            while (node.machine().steadyMs() < endMs && areOthersActive(cluster) && voters.mayHaveMajority()) {
+                isDone(new CompletableFuture<>(), VOTERS_INTERVAL_MS);
+            }
         }
     }
 

@@ -51,6 +51,13 @@ public final class RunningBroker implements AutoCloseable {
         return schemaRegistryUrl;
     }
 
+    /** Like {@link #close}, but gives clients time to find the brokers that have taken over. */
+    public void closeGracefully() {
+        if (closed.compareAndSet(false, true)) {
+            parts.stopAllGracefully();
+        }
+    }
+
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {

@@ -20,6 +20,7 @@ final class StartedParts {
     private final Deque<Part> parts = new ArrayDeque<>();
     private final Threads threads;
     private volatile boolean areStopping;
+    private volatile boolean isGraceful;
 
     /** Stops a part. May block. */
     @FunctionalInterface
@@ -43,6 +44,15 @@ final class StartedParts {
         add(name, () -> threads.await(stop.get(), STOP_PATIENCE_MS));
     }
 
+    /** Adds a pause for the sake of clients, which only {@link #stopAllGracefully} makes. */
+    void addGracePeriod(String name, Stop pause) {
+        add(name, () -> {
+            if (isGraceful) {
+                pause.stop();
+            }
+        });
+    }
+
     /** Any thread may ask. */
     boolean areStopping() {
         return areStopping;
@@ -52,6 +62,12 @@ final class StartedParts {
     void stopAll() {
         areStopping = true;
         threads.runUndisturbed("stop", this::stopEach);
+    }
+
+    /** Like {@link #stopAll}, with the {@linkplain #addGracePeriod grace periods}. */
+    void stopAllGracefully() {
+        isGraceful = true;
+        stopAll();
     }
 
     private void stopEach() {

@@ -88,7 +88,7 @@ public final class Main {
 
                 @Override
                 public void close() {
-                    broker.close();
+                    broker.closeGracefully();
                 }
             };
         }

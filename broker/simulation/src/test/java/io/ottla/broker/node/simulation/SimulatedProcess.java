@@ -154,11 +154,20 @@ final class SimulatedProcess implements Machine {
 
     /** Begins a clean stop, if the start is complete. */
     void stop() {
+        stopBy(RunningBroker::close);
+    }
+
+    /** Like {@link #stop}, with the grace period that a signal gives clients. */
+    void stopGracefully() {
+        stopBy(RunningBroker::closeGracefully);
+    }
+
+    private void stopBy(Consumer<RunningBroker> closing) {
         if (started != null && !isStopping) {
             cluster.log().trace("node " + id + " is told to stop");
             isStopping = true;
             threads.main.begin(() -> {
-                started.close();
+                closing.accept(started);
                 hasStopped = true;
             });
             wake();
