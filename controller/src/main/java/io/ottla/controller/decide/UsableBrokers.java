@@ -12,8 +12,7 @@ final class UsableBrokers {
     static List<UsableBroker> of(DecisionInput input) {
         List<UsableBroker> usable = new ArrayList<>();
         for (BrokerRegistration broker : input.image().nodes().allBrokers()) {
-            boolean shuttingDown = input.sessions().shutdownOffset(broker.id()).isPresent();
-            if (!shuttingDown && broker.hasUncordonedDirectory()) {
+            if (!broker.isHandingOver() && broker.hasUncordonedDirectory()) {
                 usable.add(new UsableBroker(broker.id(), broker.rack(), broker.fenced()));
             }
         }

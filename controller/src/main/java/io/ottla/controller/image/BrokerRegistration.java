@@ -165,6 +165,11 @@ public record BrokerRegistration(
         return !fenced && !inControlledShutdown;
     }
 
+    /** True from the first step of a controlled shutdown until the fence at its end. */
+    public boolean isHandingOver() {
+        return inControlledShutdown && !fenced;
+    }
+
     /**
      * Tells if the broker reports its logs while their partitions have no leader. Kafka's brokers do not.
      */

@@ -236,7 +236,7 @@ public final class Membership {
     public void clusterChanged(ClusterImage now, ImageDelta delta) {
         for (int id : delta.brokers()) {
             BrokerRegistration other = now.nodes().broker(id);
-            if (id != introduction.brokerId() && other != null && other.inControlledShutdown() && !other.fenced()) {
+            if (id != introduction.brokerId() && other != null && other.isHandingOver()) {
                 owner.sendEvenIfFull(turn -> beatNow());
                 return;
             }
