@@ -252,6 +252,10 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         }
     }
 
+    long timeoutMs() {
+        return settings.timeoutMs();
+    }
+
     DetourChecks detours() {
         return detours;
     }

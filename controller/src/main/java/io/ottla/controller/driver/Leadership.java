@@ -94,8 +94,9 @@ final class Leadership {
     /** Decides waiting commands until the burst is full. Returns how many it has decided or taken from {@code inbox}. */
     int decide(Inbox inbox, long nowMs) {
         sessions.passOverOverdue();
+        backlog.endPauses(nowMs);
         int count = 0;
-        for (; count < BURST_MAX && hasBacklog() && mayWork(0) && !machine.isFull(); count++) {
+        for (; count < BURST_MAX && backlog.hasReady() && mayWork(0) && !machine.isFull(); count++) {
             work(backlog.remove(), nowMs);
         }
         for (int taken = 0; taken < BURST_MAX; taken++, count++) {
@@ -114,7 +115,7 @@ final class Leadership {
             pending.refuse(ControllerLoop.OVERLOADED);
         } else if (pending.command().isLight(machine.input(nowMs))) {
             execute(pending, nowMs);
-        } else if (!hasBacklog() && mayWork(0) && !machine.isFull()) {
+        } else if (!backlog.hasReady() && mayWork(0) && !machine.isFull()) {
             work(pending, nowMs);
         } else if (!backlog.offer(pending)) {
             pending.refuse(ControllerLoop.OVERLOADED);
@@ -131,7 +132,13 @@ final class Leadership {
     }
 
     private void work(PendingCommand<?> pending, long nowMs) {
-        if (!advance(pending, nowMs)) {
+        if (advance(pending, nowMs)) {
+            return;
+        }
+        long pauseMs = HandOverPace.pauseMs(pending.command(), machine.image(), sessions.timeoutMs());
+        if (pauseMs > 0) {
+            backlog.pause(pending, nowMs + pauseMs);
+        } else {
             backlog.resume(pending);
         }
     }
@@ -241,6 +248,7 @@ final class Leadership {
 
     void clockWasSet(long byMs) {
         sessions.clockWasSet(byMs);
+        backlog.endPauses(Long.MAX_VALUE);
     }
 
     private long nextNoOpMs() {
@@ -250,13 +258,13 @@ final class Leadership {
     long nextDeadlineMs() {
         long nextMs = nextNoOpMs();
         if (uncommittedWork < WORK_MAX) {
-            boolean hasWork = hasBacklog() || loss.isPresent() || detours.isDue();
+            boolean hasWork = backlog.hasReady() || loss.isPresent() || detours.isDue();
             nextMs = hasWork ? 0 : Math.min(nextMs, sessions.nextExpiryMs());
         }
         for (PeriodicCommand<?> command : periodic) {
             nextMs = Math.min(nextMs, command.nextMs());
         }
-        return Math.min(nextMs, logElections.nextMs());
+        return Math.min(nextMs, Math.min(backlog.nextPauseEndMs(), logElections.nextMs()));
     }
 
     /** Notes that the quorum itself has appended a record, such as a change of voters. */
@@ -301,7 +309,8 @@ final class Leadership {
     void refuseAll(ApiError error) {
         uncommitted.forEach(burst -> burst.commands().forEach(pending -> pending.refuse(error)));
         open.forEach(pending -> pending.refuse(error));
-        while (hasBacklog()) {
+        backlog.endPauses(Long.MAX_VALUE);
+        while (backlog.hasReady()) {
             backlog.remove().refuse(error);
         }
         uncommitted.clear();

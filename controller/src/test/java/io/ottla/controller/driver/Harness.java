@@ -131,6 +131,11 @@ final class Harness {
         loop.turn(nowMs);
     }
 
+    /** The time at which the controller's thread would wake without a message. */
+    long nextDeadlineMs() {
+        return loop.nextDeadlineMs();
+    }
+
     /** Submits a command, runs the turns for it and returns the reply. Fails the test when the command is refused. */
     <R> R call(Command<R> command) throws IOException {
         Answer<R> answer = submit(command);

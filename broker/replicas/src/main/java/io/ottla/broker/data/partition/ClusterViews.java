@@ -167,6 +167,12 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
         return current.image().nodes().isActive(brokerId);
     }
 
+    @Override
+    public boolean isHandingOver(int brokerId) {
+        BrokerRegistration broker = current.image().nodes().broker(brokerId);
+        return broker != null && broker.isHandingOver();
+    }
+
     /** @param brokers takes the id of a broker, on any thread */
     public void findLossOfLargePacketsBy(IntPredicate brokers) {
         losesLargePackets = brokers;

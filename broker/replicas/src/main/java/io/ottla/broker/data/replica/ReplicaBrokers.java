@@ -13,6 +13,11 @@ public interface ReplicaBrokers {
     /** True if the broker may be in sync: it is registered, not fenced, and not shutting down. */
     boolean isActive(int brokerId);
 
+    /** True if the broker is in a controlled shutdown, and is not fenced yet. */
+    default boolean isHandingOver(int brokerId) {
+        return false;
+    }
+
     /** True if the network between this broker and the other drops large packets. */
     default boolean losesLargePackets(int brokerId) {
         return false;

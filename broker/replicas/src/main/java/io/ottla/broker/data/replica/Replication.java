@@ -370,8 +370,10 @@ public final class Replication {
         return takeDue();
     }
 
+    /** A broker that shuts down counts only from its fence on, so that the flushes do not slow down its hand-over. */
     private boolean isAbsent(Follower follower, long nowMs) {
-        return !inSync.contains(follower.id()) && (!isLive(follower) || follower.stalledMs(nowMs) > lagMaxMs);
+        boolean hasLeft = !isLive(follower) && !brokers.isHandingOver(follower.id());
+        return !inSync.contains(follower.id()) && (hasLeft || follower.stalledMs(nowMs) > lagMaxMs);
     }
 
     /** True if no replica that may lead next has records that this leader lacks, apart from {@code absentId}. */

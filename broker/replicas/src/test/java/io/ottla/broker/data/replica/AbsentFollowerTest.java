@@ -35,6 +35,16 @@ final class AbsentFollowerTest {
     }
 
     @Test
+    void aBrokerThatShutsDownGetsItsNoteAfterTheHandOver() {
+        leader.fetched(2, 10);
+        leader.inactive.add(3);
+        leader.handingOver.add(3);
+        assertThat(look()).isEmpty();
+        leader.handingOver.clear();
+        assertThat(look()).isPresent();
+    }
+
+    @Test
     void theNoteBindsTheLeaderWhileTheControllerMayHaveIt() {
         InSyncChange note = askForNote();
         leader.replication.answered(note, new InSyncAnswer.Refused(ErrorCode.REQUEST_TIMED_OUT));

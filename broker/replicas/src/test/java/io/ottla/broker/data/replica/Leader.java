@@ -21,6 +21,8 @@ final class Leader implements ReplicaBrokers {
     final TreeMap<Integer, Long> epochs = new TreeMap<>();
 
     final TreeSet<Integer> inactive = new TreeSet<>();
+    /** The inactive brokers that shut down, and are not fenced yet. */
+    final TreeSet<Integer> handingOver = new TreeSet<>();
     /** The brokers whose data folder is offline according to the metadata. */
     final TreeSet<Integer> offline = new TreeSet<>();
 
@@ -105,6 +107,11 @@ final class Leader implements ReplicaBrokers {
     @Override
     public boolean isActive(int brokerId) {
         return epochs.containsKey(brokerId) && !inactive.contains(brokerId);
+    }
+
+    @Override
+    public boolean isHandingOver(int brokerId) {
+        return handingOver.contains(brokerId);
     }
 
     @Override
