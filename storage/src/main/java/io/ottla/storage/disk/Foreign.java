@@ -9,6 +9,11 @@ import java.util.Optional;
 final class Foreign {
     private Foreign() {}
 
+    /** True if native calls cause no warning. */
+    static boolean isAllowed() throws ReflectiveOperationException {
+        return (boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(Foreign.class.getModule());
+    }
+
     static Class<?> type(String name) throws ClassNotFoundException {
         return Class.forName("java.lang.foreign." + name);
     }

@@ -43,9 +43,7 @@ final class PageAdvice {
 
     private static Optional<PageAdvice> link() {
         try {
-            boolean isAllowed =
-                    (boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(PageAdvice.class.getModule());
-            return isAllowed && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
+            return Foreign.isAllowed() && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
                     ? Optional.of(new PageAdvice())
                     : Optional.empty();
         } catch (ReflectiveOperationException | LinkageError missing) {

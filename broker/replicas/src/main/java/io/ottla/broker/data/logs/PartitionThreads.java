@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.storage.disk.CpuPriority;
 import io.ottla.storage.job.DiskJob;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -32,6 +33,9 @@ public final class PartitionThreads implements RunningDiskThreads {
     /** Used only when the broker stops. With many threads, the file system can write many fsyncs together. */
     private static final int CLOSE_THREADS = 16;
 
+    /** A stop with no more logs than this is too short to disturb others, and links no native function. */
+    static final int URGENT_CLOSES = 500;
+
     private static final long END_PATIENCE_S = 60;
     /** A log cannot be closed during a flush, and a slow disk may need minutes for a flush of large segments. */
     private static final long FLUSH_PATIENCE_S = 1_800;
@@ -46,6 +50,7 @@ public final class PartitionThreads implements RunningDiskThreads {
     private final FolderPools flushers = new FolderPools(FLUSH_THREADS, named("ottla-flusher"));
     private final FolderPools readers = new FolderPools(READ_THREADS, named("ottla-reader"));
     private final ExecutorService closers = Executors.newFixedThreadPool(CLOSE_THREADS, named("ottla-closer"));
+    private final AtomicInteger closes = new AtomicInteger();
     private final FolderPools writers = new FolderPools(WRITE_THREADS, named("ottla-writer"));
     private final ThreadPoolExecutor cleaners;
     private final ExecutorService copiers;
@@ -136,9 +141,15 @@ public final class PartitionThreads implements RunningDiskThreads {
         return writers.forFolder(dir);
     }
 
+    /** The many closers would otherwise take most of the CPU from other brokers on the machine, which have to take over. */
     @Override
     public DiskWork closers() {
-        return on(closers);
+        return (task, done) -> closers.execute(() -> {
+            if (closes.incrementAndGet() > URGENT_CLOSES) {
+                CpuPriority.lower();
+            }
+            DiskWork.run(task, done);
+        });
     }
 
     @Override
